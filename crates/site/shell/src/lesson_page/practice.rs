@@ -43,7 +43,7 @@ pub(super) fn open(page: &Page, generators: &[Generator]) -> Opened {
         js_sys::Math::random() * SEEDS,
     );
     let id = asked.and_then(|asked| CaseId::parse(asked, &log, seed as u32));
-    let generator = id.and_then(|id| generators.iter().find(|it| it.kind == id.kind.name));
+    let generator = id.and_then(|id| generators.iter().find(|it| it.kind == id.generator()));
     let Some((id, generator)) = id.zip(generator) else {
         return (page.clone(), Staging::default(), None);
     };

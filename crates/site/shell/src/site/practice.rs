@@ -1,7 +1,7 @@
 //! Practice: the kinds of generated cases, their addresses, and the learner's level in each.
 //!
 //! ```text
-//!   practice/raft/?case=votes-l2-4711-v1          kind, level, seed, and the version of the generators
+//!   practice/raft/?case=votes-l2-4711-v1          kind, level, seed, and the version of its generator
 //!   practice/raft/?review=practice.votes-l1,..    several cases in a row: a [`Sitting`]
 //! ```
 //!
@@ -12,6 +12,7 @@ use lesson::{Lang, Lesson, Record, RecordKind, Summary};
 
 use super::core_lessons::{CORE_LESSONS, SYSTEM_LESSON, introduced_by, taught_by};
 use super::review::{Item, Sitting};
+use crate::page::{lesson_path, playground_path};
 
 /// The path of the list of kinds. Each subject's page is below it.
 pub const PATH: &str = "practice/";
@@ -26,8 +27,6 @@ pub const ABOUT: [&str; 2] = [
 ];
 /// The hardest level.
 pub const LEVELS: u8 = 3;
-/// The version of the generators.
-const VERSION: u32 = 1;
 
 /// A kind of case.
 #[derive(Debug, PartialEq, Eq)]
@@ -169,6 +168,11 @@ impl Kind {
             .find(|kind| id.split('-').next() == Some(kind.name))
     }
 
+    /// The latest version of its generator.
+    fn version(&self) -> u32 {
+        if self.name == "incident" { 2 } else { 1 }
+    }
+
     /// The path of its subject's page.
     #[must_use]
     pub fn page(&self) -> String {
@@ -227,6 +231,8 @@ pub(crate) struct CaseId {
     pub level: u8,
     /// The seed of its generator.
     pub seed: u32,
+    /// The version of that generator.
+    pub version: u32,
 }
 
 impl CaseId {
@@ -238,6 +244,7 @@ impl CaseId {
             kind,
             level: kind.level(log),
             seed,
+            version: kind.version(),
         };
         for word in id.split('-').skip(1) {
             match (word.strip_prefix('l'), word.strip_prefix('v')) {
@@ -245,12 +252,23 @@ impl CaseId {
                     case.level = level.parse().ok().filter(|it| (1..=LEVELS).contains(it))?
                 }
                 (_, Some(version)) => {
-                    _ = version.parse::<u32>().ok().filter(|it| *it == VERSION)?
+                    case.version = version
+                        .parse()
+                        .ok()
+                        .filter(|it| (1..=kind.version()).contains(it))?
                 }
                 _ => case.seed = word.parse().ok()?,
             }
         }
         Some(case)
+    }
+
+    /// The name of its generator.
+    pub(crate) fn generator(self) -> String {
+        match self.version {
+            1 => self.kind.name.to_owned(),
+            version => format!("{}-v{version}", self.kind.name),
+        }
     }
 
     /// Whether the journal says that it was answered, or that its answer was shown.
@@ -280,8 +298,8 @@ impl std::fmt::Display for CaseId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(
             f,
-            "{}-l{}-{}-v{VERSION}",
-            self.kind.name, self.level, self.seed
+            "{}-l{}-{}-v{}",
+            self.kind.name, self.level, self.seed, self.version
         )
     }
 }
@@ -349,16 +367,20 @@ pub(crate) fn ends_hour(algorithm: usize) -> bool {
     algorithm + 1 == CORE_LESSONS.len()
 }
 
-/// The paths of the practice pages that the buttons at a lesson's end lead to.
+/// The paths of the practice and the playground that the buttons at a lesson's end lead to, and of the step after the hour.
 #[must_use]
 pub fn pages_after(lesson: &str, curriculum: &Summary) -> Vec<String> {
-    if !introduced_by(lesson, curriculum).is_some_and(ends_hour) {
-        let kind = kind_after(lesson, curriculum).or(incidents_after(lesson, curriculum));
-        return Vec::from_iter(kind.map(Kind::page));
+    let kind = kind_after(lesson, curriculum).or(incidents_after(lesson, curriculum));
+    let own = kind.map(|it| [it.page(), playground_path(it.world)]);
+    let mut pages = Vec::from_iter(own.into_iter().flatten());
+    if introduced_by(lesson, curriculum).is_some_and(ends_hour) {
+        let cases = one_of_each().0;
+        let kinds = cases.iter().filter_map(|case| case.practice(curriculum));
+        pages.extend(kinds.map(Kind::page));
+        pages.push(lesson_path(SYSTEM_LESSON));
+        pages.extend(pages_after(SYSTEM_LESSON, curriculum));
     }
-    let cases = one_of_each().0;
-    let kinds = cases.iter().filter_map(|case| case.practice(curriculum));
-    kinds.map(Kind::page).collect()
+    pages
 }
 
 impl Item {
@@ -393,6 +415,8 @@ mod tests {
         let read = |id| CaseId::parse(id, &[], 7).map(|case| case.to_string());
         assert_eq!(read("votes").unwrap(), "votes-l1-7-v1");
         assert_eq!(read("votes-l3-4711-v1").unwrap(), "votes-l3-4711-v1");
+        assert_eq!(read("incident").unwrap(), "incident-l1-7-v2");
+        assert_eq!(read("incident-l2-5-v1").unwrap(), "incident-l2-5-v1");
         for id in [
             "",
             "vote",
@@ -416,12 +440,16 @@ mod tests {
             omits: Default::default(),
             lessons: ["new-leader", "figure-8"].map(str::to_owned).into(),
         });
-        assert_eq!(pages_after("new-leader", &site), ["practice/raft/"]);
-        assert_eq!(pages_after("figure-8", &site), ["practice/raft/"]);
+        let raft = ["practice/raft/", "play/raft/"];
+        assert_eq!(pages_after("new-leader", &site), raft);
+        assert_eq!(pages_after("figure-8", &site), raft);
         assert!(pages_after("jitter", &site).is_empty());
         let last = pages_after("fair-shuffle", &site);
         assert!(KINDS[..12].iter().all(|kind| last.contains(&kind.page())));
-        assert_eq!(pages_after(SYSTEM_LESSON, &site), ["practice/crawler/"]);
+        assert_eq!(
+            pages_after(SYSTEM_LESSON, &site),
+            ["practice/crawler/", "play/crawler/"]
+        );
     }
 
     #[test]

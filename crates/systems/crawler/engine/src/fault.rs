@@ -33,17 +33,40 @@ impl Part {
 
 /// The parts whose bug is switched on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Bugs([bool; 6]);
+pub struct Bugs {
+    is_on: [bool; 6],
+    /// Whether they have their [second bugs](Bugs::has_second) instead.
+    pub(crate) are_second: bool,
+}
 
 impl Bugs {
     /// Whether this part's is.
     #[must_use]
     pub fn has(self, part: Part) -> bool {
-        self.0[part as usize]
+        self.is_on[part as usize]
+    }
+
+    /// Whether it has the bug that [`Part`] names.
+    pub(crate) fn has_first(self, part: Part) -> bool {
+        self.has(part) && !self.are_second
+    }
+
+    /// Whether it has its other bug, which only an incident switches on.
+    ///
+    /// | Part | Bug |
+    /// | --- | --- |
+    /// | wheel | The hand never looks at the last slot. |
+    /// | shuffle | The first worker of the order gets the visit, even if it is down. |
+    /// | IDs | A worker's clock is coarse, and its sequence stays at 0. |
+    /// | MVCC | A restarted indexer watches from one revision too late. |
+    /// | posting lists | The merge stops before the last entry of a list. |
+    #[must_use]
+    pub fn has_second(self, part: Part) -> bool {
+        self.has(part) && self.are_second
     }
 
     pub(crate) fn set(&mut self, part: Part, is_on: bool) {
-        self.0[part as usize] = is_on;
+        self.is_on[part as usize] = is_on;
     }
 }
 

@@ -22,6 +22,9 @@ pub const WORKERS: usize = 4;
 /// The seconds by which a fault sets a clock back.
 pub const CLOCK_STEP: i64 = 8;
 
+/// The seconds between two ticks of a clock that has its bug.
+const COARSE_CLOCK: i64 = 4;
+
 /// Twitter's widths, but the timestamp counts seconds, so that you can read it.
 fn layout() -> Layout {
     Layout::new(0, 10, 12).expect("those are the usual widths")
@@ -141,20 +144,24 @@ impl Fetcher {
             });
             self.unassigned.push(page);
         }
-        let ended = Vec::from_iter((0..WORKERS).filter_map(|worker| self.work(worker, now)));
+        let ended = Vec::from_iter((0..WORKERS).filter_map(|worker| self.work(worker, now, bugs)));
         for &(page, _) in &ended {
             self.schedule(page, now.div_ceil(SECOND) + SITES[page].crawl_delay, bugs);
         }
-        self.assign();
+        self.assign(bugs);
         ended
     }
 
     fn schedule(&mut self, page: Page, second: u32, bugs: Bugs) {
         self.due[page] = second * SECOND;
         let mut delay = i64::from(second) - self.wheel.now() as i64;
-        if bugs.has(Part::Wheel) {
+        if bugs.has_first(Part::Wheel) {
             // The slot is right, but the rotation is forgotten.
             delay = (delay - 1) % i64::from(SLOTS) + 1;
+        }
+        if bugs.has_second(Part::Wheel) && second % SLOTS == SLOTS - 1 {
+            // It stays in its slot for longer than any run.
+            delay += i64::from(SLOTS) * 100;
         }
         let added = self.wheel.add(page as u32, delay, None);
         added.expect("a page on a visit has no timer");
@@ -162,7 +169,7 @@ impl Fetcher {
 
     fn shuffled(&mut self, bugs: Bugs) -> [usize; WORKERS] {
         let mut reseeded = Kind::Pcg32.seeded(self.seed);
-        let random = match bugs.has(Part::Shuffle) {
+        let random = match bugs.has_first(Part::Shuffle) {
             true => &mut reseeded,
             false => &mut self.random,
         };
@@ -171,11 +178,14 @@ impl Fetcher {
         std::array::from_fn(|place| usize::from(order[place]))
     }
 
-    fn assign(&mut self) {
+    fn assign(&mut self, bugs: Bugs) {
         self.unassigned.retain(|&page| {
             let visit = self.visits[page].as_mut().expect("its timer has fired");
             visit.started = None;
-            visit.worker = visit.order.into_iter().find(|&it| self.workers[it].is_up);
+            visit.worker = visit
+                .order
+                .into_iter()
+                .find(|&it| self.workers[it].is_up || bugs.has_second(Part::Shuffle));
             if let Some(worker) = visit.worker {
                 self.workers[worker].queue.push_back(page);
             }
@@ -184,9 +194,9 @@ impl Fetcher {
     }
 
     /// One tick of a worker's first visit. Returns that if it has ended.
-    fn work(&mut self, worker: usize, now: Tick) -> Option<(Page, Outcome)> {
-        let worker = &mut self.workers[worker];
-        let page = *worker.queue.front()?;
+    fn work(&mut self, index: usize, now: Tick, bugs: Bugs) -> Option<(Page, Outcome)> {
+        let worker = &mut self.workers[index];
+        let page = *worker.queue.front().filter(|_| worker.is_up)?;
         let (site, visit) = (&SITES[page], self.visits[page].as_mut()?);
         let started = *visit.started.get_or_insert(now - 1);
         let is_early = self.fetched[page].is_some_and(|it| now < it + site.crawl_delay * SECOND);
@@ -196,7 +206,11 @@ impl Fetcher {
         } else if now < started + site.latency {
             return None;
         } else {
-            let id = worker.ids.next(i64::from(now / SECOND) - worker.clock_lag);
+            let second = i64::from(now / SECOND) - worker.clock_lag;
+            let id = match bugs.has_second(Part::Ids) {
+                true => generator(index).next(second - second % COARSE_CLOCK),
+                false => worker.ids.next(second),
+            };
             worker.is_waiting_for_clock = id.is_err();
             let id = id.ok()?;
             worker.last_id = Some(id);
@@ -209,11 +223,11 @@ impl Fetcher {
     }
 
     /// The scheduler notices at once, and retries each visit on the next worker of its order.
-    pub(crate) fn crash(&mut self, worker: usize) {
+    pub(crate) fn crash(&mut self, worker: usize, bugs: Bugs) {
         let worker = &mut self.workers[worker];
         (worker.is_up, worker.is_waiting_for_clock) = (false, false);
         self.unassigned.extend(worker.queue.drain(..));
-        self.assign();
+        self.assign(bugs);
     }
 
     /// Gives each worker its own worker ID, or makes the last two clones of the first two.

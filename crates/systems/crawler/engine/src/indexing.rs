@@ -107,8 +107,13 @@ impl Indexer {
             self.list(storage);
         }
         if self.has_restarted && bugs.has(Part::Mvcc) && self.revision < now {
-            self.gaps.push(self.revision + 1..now + 1);
-            self.revision = now;
+            let last_skipped = if bugs.has_second(Part::Mvcc) {
+                self.revision + 1
+            } else {
+                now
+            };
+            self.gaps.push(self.revision + 1..last_skipped + 1);
+            self.revision = last_skipped;
         }
         let store = storage.store_mut(leader.0);
         let stream = store.watch_open();
@@ -161,9 +166,12 @@ impl Indexer {
         let lists = Vec::from_iter(terms.iter().map(|term| list(term).unwrap_or_default()));
         let hits = match lists[..] {
             // Both cursors advance after every comparison.
-            [a, b] if bugs.has(Part::Postings) => {
+            [a, b] if bugs.has_first(Part::Postings) => {
                 let matches = a.iter().zip(b).filter(|(a, b)| a == b);
                 matches.map(|(doc, _)| *doc).collect()
+            }
+            [[a @ .., _], [b @ .., _]] if bugs.has_second(Part::Postings) => {
+                intersect::by(Seek::Merge, &[a, b])
             }
             _ => intersect::by(Seek::Merge, &lists),
         };

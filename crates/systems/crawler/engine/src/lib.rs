@@ -12,7 +12,7 @@
 //! ```
 //!
 //! Read `town`, those three, and then `system`, which runs them and compares a search with the
-//! sites' own text. Each part has one bug that can be switched on, and `incident` hides one.
+//! sites' own text. Each part has a bug that can be switched on, and `incident` hides one.
 //!
 //! Each part has its own random stream, so a bug in one leaves the others' choices as they were.
 //! `crates/systems/crawler/README.md` says what is simplified.
@@ -30,7 +30,9 @@ mod incident;
 
 pub use fault::{Bugs, Fault, Machine, Part};
 pub use fetching::{CLOCK_STEP, Fetcher, Outcome, SLOTS, Visit, WORKERS, id_parts};
-pub use incident::{Change, END, INCIDENTS, Incident, LEVELS, START, Symptom};
+pub use incident::{
+    Change, END, INCIDENTS, Incident, LEVELS, PER_LEVEL, PLAIN_INCIDENTS, START, Symptom,
+};
 pub use indexing::{Indexer, Search, terms};
 pub use storage::{NODES, Storage, Version};
 pub use system::{Crawler, Damage, Event, FRESH, PageCopy, Standing};

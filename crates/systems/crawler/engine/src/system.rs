@@ -129,7 +129,7 @@ pub struct Crawler {
     pub copies: [Option<PageCopy>; PAGES],
     /// All damage so far.
     pub damages: Vec<Damage>,
-    bugs: Bugs,
+    pub(crate) bugs: Bugs,
     is_found: [bool; PAGES],
     owners: Random,
 }
@@ -292,7 +292,7 @@ impl Crawler {
     pub fn cause(&mut self, fault: Fault, events: &mut Vec<Event>) {
         let storage = &mut self.storage;
         match fault {
-            Fault::Crash(Machine::Worker(worker)) => self.fetcher.crash(worker),
+            Fault::Crash(Machine::Worker(worker)) => self.fetcher.crash(worker, self.bugs),
             Fault::Restart(Machine::Worker(worker)) => self.fetcher.workers[worker].is_up = true,
             Fault::Crash(Machine::Node(node)) => _ = storage.act(&Action::Crash(node)),
             Fault::Restart(Machine::Node(node)) => _ = storage.act(&Action::Restart(node)),
@@ -334,7 +334,7 @@ impl Crawler {
     pub fn switch(&mut self, part: Part, is_on: bool) {
         self.bugs.set(part, is_on);
         match part {
-            Part::Ids => self.fetcher.share_worker_ids(is_on),
+            Part::Ids => self.fetcher.share_worker_ids(self.bugs.has_first(part)),
             Part::Raft => self.storage.set_rule("votes-need-up-to-date-log", !is_on),
             Part::Postings => self.compare_with_sites(&mut Vec::new()),
             Part::Wheel | Part::Shuffle | Part::Mvcc => {}

@@ -47,6 +47,8 @@ struct Call {
     incident: Rc<Incident>,
     repaired: Option<Part>,
     has_symptom: bool,
+    /// Whether you have begun to investigate.
+    has_looked: bool,
     wrong_repairs: Vec<Part>,
 }
 
@@ -87,6 +89,12 @@ impl CrawlerWorld {
         self.call.as_ref().map(|call| &*call.incident)
     }
 
+    /// Whether an incident has only been reported so far. The picture then shows nothing that would give its part away.
+    #[must_use]
+    pub fn is_only_reported(&self) -> bool {
+        self.call.as_ref().is_some_and(|call| !call.has_looked)
+    }
+
     /// Whether repairing a part has removed the incident's symptom, if you have tried that.
     #[must_use]
     pub fn has_helped(&self, part: Part) -> Option<bool> {
@@ -123,6 +131,9 @@ impl CrawlerWorld {
     fn play(&mut self, command: &Command, film: &mut Film<Self>) -> Result<Vec<Event>, Refusal> {
         refusals::check(self, command)?;
         let mut events = Vec::new();
+        if let Some(call) = self.call.as_mut().filter(|_| !Self::is_read_only(command)) {
+            call.has_looked = true;
+        }
         match *command {
             Command::Help(help) => return Ok(vec![Event::Report(help.answer())]),
             Command::Status => return Ok(vec![Event::Report(words::status(self))]),
@@ -244,11 +255,12 @@ impl CrawlerWorld {
         if let Symptom::Missing(_, words) = &incident.symptom {
             self.query = words.to_vec();
         }
-        self.spotlight = Some(incident.symptom.page());
+        self.spotlight = incident.names_page.then(|| incident.symptom.page());
         self.call = Some(Call {
             incident,
             repaired: None,
             has_symptom: true,
+            has_looked: false,
             wrong_repairs: Vec::new(),
         });
         self.replay(END, &mut Vec::new(), &mut Film::off());

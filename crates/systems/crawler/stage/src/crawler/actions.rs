@@ -40,6 +40,10 @@ pub(super) fn of(world: &CrawlerWorld, element: Element, lang: Lang) -> Vec<Acti
         Element::Machine(machine) => of_machine(world, machine, lang),
         Element::Link(a, b) if crawler.storage.is_cut(a, b) => vec![fault(Fault::Heal, lang)],
         Element::Link(a, b) => vec![fault(Fault::Cut(a, b), lang)],
+        // Its words are those of the report.
+        Element::Search if world.is_only_reported() => at_once(Command::Search(
+            world.query().into_iter().map(str::to_owned).collect(),
+        )),
         Element::Search => searches(world, lang),
     }
 }

@@ -61,6 +61,16 @@ pub(super) fn of(frame: &Frame<CrawlerWorld>) -> String {
                 "有一个组件有 bug。选择页面 {letter} 来跟踪它，再打开组件进行修复。"
             );
         }
+        (None, None, None) if is_on_call => lang.say(
+            [
+                "One part has a bug.",
+                "Search to see which page is missing, and choose that page to follow it.",
+            ],
+            [
+                "有一个组件有 bug。",
+                "先搜索，看看漏掉了哪个页面，再选择它来跟踪。",
+            ],
+        ),
         (None, None, _) => lang.say(
             [
                 "A to L are the pages.",

@@ -44,7 +44,8 @@ pub(super) const fn taught_in(part: Part) -> (&'static str, &'static str, &'stat
 }
 
 fn controls(&Situation { world, lang, .. }: &Situation<CrawlerWorld>) -> Vec<Control> {
-    let mut controls = Vec::new();
+    // The field keeps its place, and so its text, when the other controls change.
+    let mut controls = vec![words_field(world, lang)];
     if world.incident().is_some() || world.is_over() {
         let label = lang.say("Start again", "重新开始");
         controls.push(Control::Button(Action::of_script(
@@ -53,7 +54,6 @@ fn controls(&Situation { world, lang, .. }: &Situation<CrawlerWorld>) -> Vec<Con
         )));
     } else {
         controls.extend([
-            words_field(world, lang),
             Control::Menu(lang.say("Edit", "修改").into(), edits(world, lang)),
             Control::Menu(lang.say("Faults", "故障").into(), faults(world, lang)),
             Control::Menu(lang.say("Bugs", "Bug").into(), bugs(world, lang)),

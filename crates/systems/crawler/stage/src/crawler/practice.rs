@@ -1,6 +1,6 @@
 //! Practice: you are on call for an incident, and name the part with the bug.
 
-use crawler::{INCIDENTS, LEVELS, Part};
+use crawler::{LEVELS, PER_LEVEL, PLAIN_INCIDENTS, Part};
 use crawler_world::crawler::{Command, CrawlerWorld, evidence, words};
 use lesson::{Lang, World, say};
 use stage_kit::practice::{Case, Dice, Generator, Input, Item, Rehearsal, Step};
@@ -8,14 +8,23 @@ use stage_kit::practice::{Case, Dice, Generator, Input, Item, Rehearsal, Step};
 use super::element::Element;
 use super::play::taught_in;
 
-pub(super) const GENERATORS: [Generator; 1] = [Generator {
-    kind: "incident",
-    make: incident,
-}];
+pub(super) const GENERATORS: [Generator; 2] = [
+    Generator {
+        kind: "incident",
+        make: |dice, level, lang| incident(number(dice, level, 0, PLAIN_INCIDENTS / LEVELS), lang),
+    },
+    Generator {
+        kind: "incident-v2",
+        make: |dice, level, lang| incident(number(dice, level, PLAIN_INCIDENTS, PER_LEVEL), lang),
+    },
+];
 
-fn incident(dice: &mut Dice, level: u8, lang: Lang) -> Case {
-    let per_level = u64::from(INCIDENTS / LEVELS);
-    let number = u64::from(level - 1) * per_level + dice.roll(1, per_level);
+/// That of an incident of this level, among those that follow the first `before`.
+fn number(dice: &mut Dice, level: u8, before: u32, per_level: u32) -> u64 {
+    u64::from(before + u32::from(level - 1) * per_level) + dice.roll(1, per_level.into())
+}
+
+fn incident(number: u64, lang: Lang) -> Case {
     let mut rehearsal = Rehearsal::<CrawlerWorld>::of(&format!("incident {number}"));
     let (setup, world) = (rehearsal.take_script(), &rehearsal.world);
     let incident = world.incident().expect("it has just begun");
@@ -51,6 +60,18 @@ fn incident(dice: &mut Dice, level: u8, lang: Lang) -> Case {
         words::fault_log(incident, lang),
     ];
     let letter = words::letter(incident.symptom.page());
+    let question = match incident.names_page {
+        true => say!(
+            lang,
+            "Follow page {letter} in the picture, and open any part. Which one has a bug?",
+            "在图里跟踪页面 {letter}，也可以打开各个组件。哪个组件有 bug？"
+        ),
+        false => say!(
+            lang,
+            "Find that page in the picture, and follow it. Which part has a bug?",
+            "在图里找出那个页面，再跟踪它。哪个组件有 bug？"
+        ),
+    };
     let (lesson, section, _) = taught_in(incident.culprit);
     Case {
         panel: "system",
@@ -58,11 +79,7 @@ fn incident(dice: &mut Dice, level: u8, lang: Lang) -> Case {
         given: given.join(lang.say(" ", "")),
         code: String::new(),
         steps: vec![Step {
-            question: say!(
-                lang,
-                "Follow page {letter} in the picture, and open any part. Which one has a bug?",
-                "在图里跟踪页面 {letter}，也可以打开各个组件。哪个组件有 bug？"
-            ),
+            question,
             input: Input::One,
             items: Part::ALL.map(item).into(),
             probe: Command::Repair(incident.culprit).to_string(),

@@ -66,7 +66,17 @@ pub(super) fn sketch<'a>(scene: &'a Scene<'a, CrawlerWorld>, is_compact: bool) -
     let mut canvas = Canvas::new(scene, is_compact);
     let layout = canvas.pick(&WIDE, &COMPACT);
     let (opened, followed) = (scene.world.opened(), scene.world.followed());
-    numbers(&mut canvas, layout.numbers);
+    if scene.world.is_only_reported() {
+        let words = scene.lang.say(
+            "The system at the end of the minute",
+            "这一分钟结束时的系统",
+        );
+        canvas
+            .sketch
+            .text("start b", layout.numbers.at(0.005, 0.5), words);
+    } else {
+        numbers(&mut canvas, layout.numbers);
+    }
     match opened {
         Some(part) => open_part(&mut canvas, part, layout.parts),
         None if is_compact && followed.is_some() => {}
@@ -151,7 +161,10 @@ fn pages(canvas: &mut Canvas, area: Area) {
         let cell = area.columns(page as f64 / 12.0, (page + 1) as f64 / 12.0);
         let (at, size) = (cell.centre(), (cell.size.0 - 5.0, cell.size.1));
         let is_lit = canvas.world.spotlight() == Some(page);
-        let standing = canvas.crawler.standing(page);
+        let standing = match canvas.world.is_only_reported() && !is_lit {
+            true => Standing::Found,
+            false => canvas.crawler.standing(page),
+        };
         let mut shapes = vec![pill(
             if is_lit { "c2 solid" } else { "sunk" },
             at,
@@ -241,6 +254,13 @@ fn miniatures(canvas: &mut Canvas, layout: &Layout) {
             Some(false) => {
                 let words = lang.say("no bug here", "这里没有 bug");
                 canvas.sketch.text("quiet", area.at(0.5, 0.55), words);
+            }
+            _ if canvas.world.is_only_reported() => {
+                canvas.sketch.text(
+                    "quiet",
+                    area.at(0.5, 0.55),
+                    lang.say("look inside", "打开看看"),
+                );
             }
             _ => parts::draw(canvas, part, area.inset(21.0, 5.0, 4.0)),
         }
@@ -347,6 +367,15 @@ fn search(canvas: &mut Canvas, area: Area) {
     );
     let typed = fitted(&query.join(" "), 12.0, field.size.0 - 26.0);
     sketch.text("small start", (left + 24.0, y), typed);
+    if canvas.world.is_only_reported() {
+        let at = (left + field.size.0 + 8.0, y);
+        sketch.text(
+            "small start quiet",
+            at,
+            lang.say("← try this search", "← 试试这个查询"),
+        );
+        return canvas.touchable(Element::Search, field.centre(), field.size);
+    }
     let is_left_out = |page: &Page| crawler.has_words(*page, &query) && !hits.contains(page);
     let mut left_out = Vec::from_iter((0..PAGES).filter(is_left_out));
     let is_missing = |page: &Page| crawler.standing(*page) == Standing::Missing;
@@ -401,7 +430,7 @@ fn time(canvas: &mut Canvas, layout: &Layout) {
         let track = [START, END].map(|it| moment(layout, it));
         canvas.sketch.line("plain line", &track);
         for (at, change) in &incident.script {
-            if let Change::Fault(_) = change {
+            if matches!(change, Change::Fault(_)) && !canvas.world.is_only_reported() {
                 let (x, y) = moment(layout, *at);
                 canvas
                     .sketch

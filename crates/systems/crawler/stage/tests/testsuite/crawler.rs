@@ -144,6 +144,31 @@ fn the_six_lines_of_the_reported_page_identify_the_culprit() {
     });
 }
 
+/// The reference reads the six lines too. Nothing in the first picture differs between culprits, apart from the pages' words.
+#[test]
+fn a_later_incident_needs_those_lines_and_they_are_enough() {
+    check_practice::<CrawlerStage>(
+        env!("CARGO_MANIFEST_DIR"),
+        "incident-v2",
+        |world, case, _| {
+            assert!(world.is_only_reported() && case.given.contains("a search for"));
+            let page = world.incident().unwrap().symptom.page();
+            let lines = crawler_world::crawler::trace(world.crawler(), page, Lang::En);
+            let has = |line: usize, words: &str| lines[line].contains(words);
+            let is_harmed = has(4, "same key") || has(3, "without it") || has(4, "restarted");
+            let found = [
+                has(0, "waits in slot"),
+                has(1, "has queued"),
+                has(4, "same key"),
+                has(3, "without it"),
+                has(4, "restarted"),
+                has(4, "read at") && !is_harmed,
+            ];
+            found.map(i64::from).into()
+        },
+    );
+}
+
 #[test]
 fn a_refused_beat_after_ten_minutes_says_why_time_has_stopped() {
     let mut player = lesson::Player::new(1);

@@ -42,6 +42,13 @@ fn scheduled(crawler: &Crawler, page: Page, visit: Option<Visit>, lang: Lang) ->
     let Some(visit) = visit else {
         let due = crawler.fetcher.due[page] / SECOND;
         let slot = due % SLOTS;
+        if due < crawler.now / SECOND {
+            return say!(
+                lang,
+                "Its timer was due at {due} s, and still waits in slot {slot}.",
+                "定时器在第 {due} 秒就已到期，却还在 {slot} 号槽里等待。"
+            );
+        }
         return say!(
             lang,
             "The next visit is due at {due} s, and waits in slot {slot}.",
@@ -77,6 +84,11 @@ fn fetched(crawler: &Crawler, visit: Visit, lang: Lang) -> String {
             lang,
             "Order {order}. It queued for {waited} s, and {name} had fetched it at {at} s.",
             "顺序 {order}。排队 {waited} 秒，{name} 在第 {at} 秒抓取完成。"
+        ),
+        None if !crawler.fetcher.workers[worker].is_up => say!(
+            lang,
+            "Order {order}. It has queued for {waited} s at {name}, which is down.",
+            "顺序 {order}。已在 {name} 排队 {waited} 秒，而 {name} 已宕机。"
         ),
         None => {
             let queued = crawler.fetcher.workers[worker].queue.len();
@@ -202,7 +214,7 @@ fn merged(crawler: &Crawler, page: Page, lang: Lang) -> String {
 #[must_use]
 pub fn evidence(incident: &Incident, broken: &Crawler, lang: Lang) -> String {
     let (culprit, page) = (incident.culprit, incident.symptom.page());
-    let (name, bug) = (words::name(culprit, lang), words::bug(culprit, lang));
+    let (name, bug) = (words::name(culprit, lang), words::bug_of(incident, lang));
     let (site, lines) = (words::site(page), trace(broken, page, lang));
     // The ID looks harmless until the store has another page under it.
     let line = match culprit {

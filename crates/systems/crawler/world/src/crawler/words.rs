@@ -33,16 +33,16 @@ pub fn name(part: Part, lang: Lang) -> &'static str {
 pub fn rule(part: Part, lang: Lang) -> &'static str {
     match part {
         Part::Wheel => lang.say(
-            "A timer fires when it is due, and not on an earlier rotation past its slot.",
-            "定时器到期才触发；指针在之前的几圈经过它的槽时，要跳过它。",
+            "A timer fires when it is due: neither on an earlier rotation past its slot, nor later.",
+            "定时器一到期就触发；指针在之前的几圈经过它的槽时，要跳过它。",
         ),
         Part::Shuffle => lang.say(
             "Each visit gets a new random order of the workers, and the first that is up fetches.",
             "每次访问都重新随机排列 worker，由其中第一个没有宕机的去抓取。",
         ),
         Part::Ids => lang.say(
-            "Each worker has its own worker ID, so no two copies get the same ID.",
-            "每个 worker 有自己的机器 ID，所以任何两个副本的 ID 都不同。",
+            "Each worker has its own worker ID and sequence, so no two copies get the same ID.",
+            "每个 worker 有自己的机器 ID 和序列号，所以任何两个副本的 ID 都不同。",
         ),
         Part::Raft => lang.say(
             "A node votes only for a log as up to date as its own, so a leader has every committed write.",
@@ -87,6 +87,34 @@ pub fn bug(part: Part, lang: Lang) -> &'static str {
             "both cursors advance after a mismatch",
             "页面不相等时两个游标都前进",
         ),
+    }
+}
+
+/// The bug of an incident's culprit, as a clause.
+#[must_use]
+pub fn bug_of(incident: &Incident, lang: Lang) -> &'static str {
+    match (incident.culprit, incident.has_second_bug()) {
+        (Part::Wheel, true) => lang.say(
+            "the hand never looks at the last slot",
+            "指针从不检查最后一个槽",
+        ),
+        (Part::Shuffle, true) => lang.say(
+            "the first worker of the order gets the visit, even if it is down",
+            "访问总是交给排在第一的 worker，哪怕它已经宕机",
+        ),
+        (Part::Ids, true) => lang.say(
+            "a worker's clock ticks only every 4 s, and its sequence stays at 0",
+            "worker 的时钟每 4 秒才走一次，序列号却始终是 0",
+        ),
+        (Part::Mvcc, true) => lang.say(
+            "a restarted indexer watches from one revision too late",
+            "索引器重启后，监听的起点晚了一个版本",
+        ),
+        (Part::Postings, true) => lang.say(
+            "the merge stops before the last entry of a list",
+            "归并在列表的最后一项之前就停下了",
+        ),
+        (part, _) => bug(part, lang),
     }
 }
 
@@ -192,6 +220,11 @@ pub fn symptom(world: &CrawlerWorld, lang: Lang) -> String {
                 "第 {now} 秒时，{site}（{letter}）的副本已经 {age} 秒没有更新，而任何副本都不应超过 {fresh} 秒。"
             )
         }
+        Symptom::Missing(_, [news, topic]) if !incident.names_page => say!(
+            lang,
+            "At {now} s, a search for “{news} {topic}” misses a page that has had both words for over half a minute.",
+            "第 {now} 秒，搜索“{news} {topic}”漏掉了一个页面，而这两个词在那个页面上已经半分多钟了。"
+        ),
         Symptom::Missing(_, [news, topic]) => {
             let edited = crawler.edited[page] / SECOND;
             say!(
@@ -206,6 +239,14 @@ pub fn symptom(world: &CrawlerWorld, lang: Lang) -> String {
 /// An incident's faults in their order, as one sentence.
 #[must_use]
 pub fn fault_log(incident: &Incident, lang: Lang) -> String {
+    // Their kinds and times would rule parts out, before you have looked at any.
+    if !incident.is_plain {
+        return say!(
+            lang,
+            "There were faults in that minute too, which the system should have survived.",
+            "这一分钟里还发生过几次故障，但系统本应都能承受。"
+        );
+    }
     let entry = |(at, change): &(u32, Change)| match *change {
         Change::Fault(it) => {
             let (second, fault) = (at / SECOND, fault(it, lang));
