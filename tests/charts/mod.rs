@@ -13,8 +13,8 @@ use std::sync::LazyLock;
 
 use balance::{BAND_Z, BIASED_BELOW};
 use charts::{
-    BiasKey, BiasMatrix, Chart, ChiSquared, Fairness, FirstPosition, Lang, Permutations, SeedStrip,
-    Servers, Sparkline, Swatch, Table, Theme, Threads,
+    BiasKey, BiasMatrix, Chart, ChiSquared, FirstPosition, Lang, Permutations, Servers, Sparkline,
+    Swatch, Table, Theme, Threads,
 };
 use run::{
     Run, SplitMix64, chi_squared_series, coin_sort, fisher_yates, random_swaps, random_swaps_exact,
@@ -383,30 +383,6 @@ fn servers_many() {
             dead: Some(7),
         },
         WIDE,
-    );
-}
-
-#[test]
-fn seed_strip_of_64_seeds() {
-    let seeds: Vec<u64> = (32..96).collect();
-    let b: Vec<_> = (0..64)
-        .map(|at| {
-            if at < 50 {
-                Fairness::NoBias
-            } else {
-                Fairness::NotRun
-            }
-        })
-        .collect();
-    golden(
-        "seed-strip",
-        &SeedStrip {
-            seeds: &seeds,
-            a: &[Fairness::Biased; 64],
-            b: Some(&b),
-            current: Some(10),
-        },
-        236,
     );
 }
 

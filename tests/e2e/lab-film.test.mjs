@@ -7,6 +7,11 @@ import { drawn, visit } from './site.mjs';
 
 const caption = (page) => page.locator('.first-requests .caption');
 
+async function openCharts(page) {
+  await page.locator('.more-charts > summary').click();
+  await caption(page).waitFor();
+}
+
 // Runs in the page before its scripts. Animation frames report the time that a test sets.
 function stopClock() {
   const request = requestAnimationFrame.bind(globalThis);
@@ -16,6 +21,7 @@ function stopClock() {
 
 test('the film plays the first requests, whose swaps travel, and Skip shows the bias', () =>
   visit('lab/shuffle/', { motion: true, init: stopClock }, async (page) => {
+    await openCharts(page);
     const result = await caption(page).innerText();
     assert.match(result, /gets 2\d\.\d% of A’s first 1,000 requests/);
     await page.getByRole('button', { name: 'Watch the requests' }).click();
@@ -36,6 +42,7 @@ test('the film plays the first requests, whose swaps travel, and Skip shows the 
 for (const path of ['lab/shuffle/#n=12', 'zh/lab/shuffle/#n=3&a=sattolo']) {
   test(`${path}: the keyboard steps through the frames, and each fits`, () =>
     visit(path, { width: 390 }, async (page) => {
+      await openCharts(page);
       const slider = page.locator('.first-requests input');
       const captions = new Set();
       do {

@@ -22,11 +22,8 @@ async function paste(page, text) {
   await page.locator('.first-program textarea').press('Control+Enter');
 }
 
-test('on a phone the bars end within 760 px of the top; pasted Go is named, offers a choice and sets its length', () =>
+test('on a phone, pasted Go is named, offers a choice and sets its length', () =>
   visit(LAB, { width: 390, height: 664 }, async (page) => {
-    const { y, height } = await page.locator('.side-outcome .scene g rect').first().boundingBox();
-    // The screen is 664 px high, so they still need a short scroll.
-    assert.ok(y + height <= 760, `the bars end at ${y + height}`);
     await paste(page, `type Deck []int
 func (d Deck) Shuffle() { for i := range d { j := rand.Intn(len(d)); d[i], d[j] = d[j], d[i] } }
 func seats(n int) []int { return rand.New(rand.NewSource(time.Now().Unix())).Perm(n) }`);
@@ -38,8 +35,8 @@ func seats(n int) []int { return rand.New(rand.NewSource(time.Now().Unix())).Per
     await assertFits(page, 'a choice and a warning');
     await paste(page, 'for i := 4; i > 0; i-- { j := rand.Intn(i + 1); a[i], a[j] = a[j], a[i] }');
     await shows(page, /Fair for this length.*n was set to 5/s);
-    await page.locator('#settings .number').first().fill('6');
-    await page.locator('#settings .number').first().press('Enter');
+    await page.locator('#n-number').fill('6');
+    await page.locator('#n-number').press('Enter');
     await page.locator('.first-program textarea').press('Control+Enter');
     await shows(page, /Unfair proved: misses 600 of 720 orders.*only the first 5 elements/s);
     await paste(page, 'for (int i = 0; i < a.Length; i++) Swap(a, i, rng.Next(i));');
@@ -147,7 +144,7 @@ test('selected lines are judged by keyboard, and their link scrolls to them and 
     await page.getByRole('button', { name: 'Judge the selected lines' }).click();
     await page.getByRole('alert').filter({ hasText: 'First select' }).waitFor();
     await select(page.locator('.first-program textarea'), loop);
-    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
     await shows(page, verdict);
     const link = page.evaluate(() => new Promise((resolve) => { navigator.clipboard.writeText = async (text) => resolve(text); }));
     await page.getByRole('button', { name: 'Copy link' }).first().click();
@@ -158,10 +155,10 @@ test('selected lines are judged by keyboard, and their link scrolls to them and 
       await page.waitForFunction(() => document.querySelector('.first-program textarea')?.value.includes('judge: from'));
     }
   });
-  await visit(`lab/shuffle/${hash}`, { width: 1366, height: 657 }, async (page) => {
+  await visit(`lab/shuffle/${hash}&b=sattolo`, { width: 1366, height: 657 }, async (page) => {
     await shows(page, verdict);
     await page.getByText('Line 32 is judged.').waitFor();
-    const [frame, line, a, b] = await page.locator('.first-program .editor, .is-judged, .side-outcome > :is(.picture, .scene)')
+    const [frame, line, a, b] = await page.locator('.first-program .editor, .is-judged, .side-outcome > :is(.picture, .first-place)')
       .evaluateAll((all) => all.map((element) => element.getBoundingClientRect().toJSON()));
     assert.ok(line.top >= frame.top && line.bottom <= frame.bottom, 'the judged line is in sight');
     assert.equal(a.top, b.top, 'the charts are level');
@@ -197,8 +194,9 @@ test('JavaScript from a link waits for Run, stays in its sandbox, and Stop ends 
   const site = await host((path) => { frames += path.startsWith('assets/sandbox-'); });
   const link = `${LAB}&a=program:${encodeURIComponent('a.sort(() => Math.random() - 0.5)')}`;
   await visit(link, { url: site.url, expected: [/\/out\//] }, async (page) => {
-    await shows(page, /sample of 100 trials/, 1);
-    await shows(page, /Not run yet/);
+    await page.locator('.marks-key .fair-bar').waitFor();
+    await page.getByRole('button', { name: 'Run', exact: true }).waitFor();
+    await shows(page, /Press Run/);
     assert.equal(frames, 0);
     await page.locator('.act-run').click();
     await shows(page, /Unfair measured: orders differ about .*depends on the browser.*sample of 100 trials/s);
@@ -209,9 +207,9 @@ test('JavaScript from a link waits for Run, stays in its sandbox, and Stop ends 
     await paste(page, 'Math.random(); eval("for (;;);")');
     const ended = (await started).waitForEvent('close');
     assert.equal(await page.locator('iframe').getAttribute('sandbox'), 'allow-scripts');
-    await page.getByRole('button', { name: 'Stop and keep results' }).click();
+    await page.getByRole('button', { name: 'Stop' }).click();
     await ended;
-    await shows(page, /Not run yet/);
+    await shows(page, /Press Run/);
     await assertContained(page, site);
   }).finally(site.stop);
 });

@@ -12,10 +12,11 @@ const LONG = { patience: 180_000 };
 
 const run = (page) => page.locator('.act-run').click();
 const over = (page, state = /^(done|已完成)$/) =>
-  page.locator('.prog .state').filter({ hasText: state }).waitFor({ timeout: 150_000 });
-const progress = (page) => page.getByRole('progressbar').getAttribute('aria-valuenow').then(Number);
+  page.locator('.trials-status .state').filter({ hasText: state }).waitFor({ timeout: 150_000 });
+const progress = (page) => page.getByRole('progressbar').evaluate((bar) => bar.value);
 const program = (page, letter) => page.locator('.program select').nth(letter === 'A' ? 0 : 1);
-const verdict = (page, side = 0) => page.locator('.pane').nth(side).locator('.verdict').first();
+const verdict = (page, side = 0) => page.locator('.heat-maps .pane').nth(side).locator('.verdict').first();
+const open = (page, fold) => page.locator(`.more-${fold}:not([open]) > summary`).evaluateAll((all) => all.forEach((summary) => summary.click()));
 const editor = (page) => page.locator('.first-program textarea');
 const ownProgram = (page) => page.waitForFunction(() => document.querySelector('.first-program select')?.value === 'program');
 const headlines = (page) => page.locator('.side-outcome .headline b').allInnerTexts();
@@ -35,7 +36,8 @@ const shifted = (page) => page.evaluate(() => new Promise((told) => {
 
 // An element's measured share, its exact probability, and their distance in standard errors.
 async function against(page, side = 0) {
-  const words = await page.locator('.pane').nth(side).locator('.exact').innerText();
+  await open(page, 'charts');
+  const words = await page.locator('.more-charts .pane').nth(side).locator('.exact').innerText();
   const [counted, exact, off] = words.match(/\d+\.\d+/g).map(Number);
   return { counted, exact, off, words };
 }
@@ -51,17 +53,15 @@ async function assertAgreesWithExact(page, trials) {
 for (const lang of LANGUAGES) {
   test(`${lang}: the first screen has the program, Run, the charts and the verdicts, and a million trials agree with the exact value`, () =>
     visit(path(lang, '#trials=1000000'), { ...LONG, width: 1366, height: 657 }, async (page) => {
-      const before = await page.locator('.pane').first().locator('.exact').innerText();
-      assert.match(before, /0\.224169576712/, 'the exact value is shown before any trial');
-      await run(page);
+      assert.doesNotMatch(await page.locator('main').innerText(), /Unfair|不公平|22\.4|Fix|修复/, 'nothing gives the verdict away');
+      await page.locator('.act-run').dblclick();
       await over(page);
-      await assertAgreesWithExact(page, 1e6);
       assert.match(await verdict(page).innerText(), lang === 'zh' ? /^有偏。/ : /^Biased\. Original position: 0\.224/);
-      assert.match(await verdict(page, 1).innerText(), lang === 'zh' ? /^未发现偏差。/ : /^No bias found\./);
-      assert.deepEqual(await headlines(page), lang === 'zh' ? ['不公平', '公平'] : ['Unfair', 'Fair']);
-      assert.equal(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? '完成。A：不公平，已证明：顺序相差 18 比 1。B：公平，已证明。' : 'Done. A: Unfair, proved: orders differ 18 to 1. B: Fair, proved.');
-      assert.match(await page.locator('.side-outcome .scene').first().textContent(), lang === 'zh' ? /100\s万次试验的样本.*22\.4%/ : /sample of 1\sM trials.*22\.4%/);
+      assert.deepEqual(await headlines(page), [lang === 'zh' ? '不公平' : 'Unfair']);
+      assert.equal(await page.locator('.board > [role=status]').innerText(), lang === 'zh' ? '完成。不公平，已证明：有些位置的概率是另一些的 1.73 倍。' : 'Done. Unfair, proved: some positions are 1.73 times as likely as others.');
+      assert.match(await page.locator('.first-place').textContent(), lang === 'zh' ? /22\.4%.*100\s万次试验的样本/ : /22\.4%.*sample of 1\sM trials/);
       for (const part of ['.first-program .editor', '.act-run', '.outcomes']) assert.ok(await inSight(page.locator(part)), part);
+      await assertAgreesWithExact(page, 1e6);
       assert.deepEqual(await page.locator('.outcomes').evaluate(layoutFaults), []);
       await assertAccessibleInBothThemes(page, `${lang}, after a run`);
     }));
@@ -70,10 +70,10 @@ for (const lang of LANGUAGES) {
 test('a run of a billion trials can be stopped with its results, and restarted', () =>
   visit(path('en', '#trials=1000000000&n=52'), LONG, async (page) => {
     await run(page);
-    await page.locator('.prog .rate').waitFor();
+    await page.locator('.trials-status .rate').waitFor();
     await run(page);
     await over(page, /stopped/);
-    const kept = await page.locator('.prog .of').innerText();
+    const kept = await page.locator('.trials-status .of').innerText();
     assert.doesNotMatch(kept, /\b0( of|,)/);
     assert.ok((await progress(page)) < 100);
     assert.match(await verdict(page).innerText(), /^Biased\./);
@@ -83,7 +83,7 @@ test('a run of a billion trials can be stopped with its results, and restarted',
     await page.waitForTimeout(1000);
     assert.equal((await against(page)).words, words, 'the counts no longer change');
     await run(page);
-    await page.locator('.prog .rate').waitFor();
+    await page.locator('.trials-status .rate').waitFor();
     await run(page);
     await over(page, /stopped/);
   }));
@@ -132,64 +132,57 @@ test('an invalid program reports the line, column and reason, and moves the curs
     await assertAccessible(page, 'an invalid program');
     // B is unaffected, and the corrected program runs.
     await over(page);
-    assert.match(await page.locator('.prog').innerText(), /^A failed in line 2: there is no variable `m`.*\s+B:\s+100%\s+done\s+2,000 of 2,000 trials\s/);
-    assert.match(await verdict(page, 1).innerText(), /^No bias found/);
+    assert.deepEqual(await headlines(page), ['No verdict']);
     await area.fill('for i := n - 1; i > 0; i-- {\n\tj := rand.Intn(i + 1)\n\ta[i], a[j] = a[j], a[i]\n}\n');
     assert.equal(await error.count(), 0, 'editing the program clears the error');
     await area.press('Control+Enter');
     await over(page);
-    assert.match(await page.locator('.judge-report pre').innerText(), /n = 4, k = 4: fair, each of the 24 permutations has probability 1\/24[^]*verdict: fair$/);
+    assert.match(await page.locator('.judge-report pre').textContent(), /n = 4, k = 4: fair, each of the 24 permutations has probability 1\/24[^]*verdict: fair$/);
     assert.match(await verdict(page).innerText(), /^No bias found/);
   }));
 
-test('on a phone, the settings and an error are one tap from the top, without layout shift', () =>
-  visit(path('en', '#n=5&trials=3000000'), { ...LONG, width: 390, height: 664 }, async (page) => {
-    const still = async (act) => {
+for (const lang of LANGUAGES) {
+  test(`${lang}: on a phone, the first screen has all from the shuffle to the bars, nothing jumps, and the page has four screens`, () =>
+    visit(path(lang), { ...LONG, width: 390, height: 664, touch: true }, async (page) => {
+      assert.deepEqual(await page.locator('main .btn:visible').evaluateAll((all) => all.filter((it) => it.getBoundingClientRect().top < innerHeight).map((it) => it.matches('.act-run'))), [true]);
       const before = await shifted(page);
-      await act();
-      const after = await shifted(page);
-      assert.ok(after - before <= 0.02, `layout shift ${before}, then ${after}`);
-    };
-    // The link's preview must end first.
-    await page.locator('.side-outcome').getByText(/sample of 1\sM/).nth(1).waitFor();
-    await page.getByRole('button', { name: 'Stop', exact: true }).waitFor({ state: 'detached' });
-    await drawn(page);
-    await still(async () => {
       await run(page);
       await over(page);
-    });
-    await page.getByRole('link', { name: 'Settings' }).click();
-    assert.ok(await inSight(page.locator('#n')));
-    await page.waitForURL(/#a=.*&n=5&/); // the address has the settings again
-    await page.getByRole('link', { name: 'Back to the results' }).click();
-    await editor(page).fill('swap(a, 0, m);\n');
-    assert.equal(await page.locator('#n-number').inputValue(), '5');
-    const failed = page.getByRole('link', { name: /^A failed in line 1: there is no variable `m`/ });
-    await still(async () => {
-      await run(page);
-      await failed.waitFor();
-      assert.ok(await inSight(failed));
-      await over(page);
-    });
-    await failed.click();
+      assert.ok(await shifted(page) - before <= 0.02);
+      for (const part of ['.first-program select', '#n', '.act-run', '.headline', '.first-place .scene']) assert.ok(await inSight(page.locator(part)), part);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= 4 * innerHeight));
+    }));
+}
+
+test('an error in the shuffle to compare with leads to its editor, and a sweep opens as an experiment', () =>
+  visit(path('en', '#trials=2000&b=program:swap(a,0,m)'), LONG, async (page) => {
+    await run(page);
+    await page.getByRole('link', { name: /^B failed in line 1: there is no variable `m`/ }).click();
     assert.ok(await inSight(page.locator('.program .error')));
+    await page.getByRole('link', { name: 'How does its bias change with n?' }).click();
+    await page.waitForURL(/play\/shuffle\/#experiment=/);
+    await page.locator('.experiment-commands', { hasText: 'exact first' }).first().waitFor();
   }));
 
 test('a click fixes a wrong line, and both the original and the fixed text can be restored', () =>
   visit(path('en', '#trials=2000'), LONG, async (page) => {
     const side = page.locator('.program').first();
     assert.match(await editor(page).inputValue(), /^for range k \{\n\ti := rand\.Intn\(n\)/);
-    assert.equal(await side.locator('.nos .hl').count(), 3);
-    await side.getByRole('button', { name: 'Fix lines 1 to 3' }).click();
+    const fix = async (name) => {
+      await run(page);
+      await over(page);
+      assert.ok(await side.locator('.nos .hl').count() > 0);
+      await side.getByRole('button', { name }).click();
+    };
+    await fix('Fix lines 1 to 3');
     const area = side.locator('textarea');
     assert.match(await area.inputValue(), /range a \{\n\tj := rand\.Intn\(i \+ 1\)/);
     await side.getByRole('button', { name: 'Restore original' }).click();
     assert.match(await area.inputValue(), /i := rand\.Intn\(n\)/);
-    assert.equal(await side.getByRole('button', { name: 'Fix lines 1 to 3' }).count(), 1);
     await side.getByRole('button', { name: 'Restore my version' }).click();
     assert.match(await area.inputValue(), /range a/);
     await program(page, 'A').selectOption('sattolo');
-    await side.getByRole('button', { name: 'Fix line 2' }).click();
+    await fix('Fix line 2');
     assert.match(await area.inputValue(), /Intn\(i \+ 1\)/);
     await side.getByRole('button', { name: 'Restore original' }).click();
     assert.match(await area.inputValue(), /Intn\(i\)/, 'the original is the one that was chosen last');
@@ -199,8 +192,8 @@ test('a rotation is unfair, and the matrix says why it cannot see that; an endle
   visit(path('zh', '#trials=2000'), LONG, async (page) => {
     await editor(page).fill('let r = rand(n); for s in 0..r { for i in 0..n-1 { swap(a, i, i+1); } }');
     await run(page);
-    await page.locator('.prog .state').filter({ hasText: /^已完成/ }).waitFor();
-    assert.deepEqual(await headlines(page), ['不公平', '公平']);
+    await page.locator('.trials-status .state').filter({ hasText: /^已完成/ }).waitFor();
+    assert.deepEqual(await headlines(page), ['不公平']);
     assert.match(await verdict(page).innerText(), /^这张图看不出偏差。.*随机轮转/);
     await editor(page).fill('let x = 0;\nloop { x += 1; }\n');
     await editor(page).press('Control+Enter');
@@ -210,6 +203,7 @@ test('a rotation is unfair, and the matrix says why it cannot see that; an endle
 test('settings round-trip through the address', () =>
   visit(path('en'), LONG, async (page) => {
     assert.equal(new URL(page.url()).hash, '', 'an untouched page has an untouched address');
+    await open(page, 'settings');
     await program(page, 'B').selectOption('sattolo');
     await page.locator('#n-number').fill('9');
     await page.locator('#seed-number').fill('123456789012');
@@ -218,7 +212,7 @@ test('settings round-trip through the address', () =>
     // The address bar has no program. The tab's history has what Copy link gives.
     await page.waitForFunction(() => history.state.includes('a=program:swap'));
     const hash = `#${await page.evaluate(() => history.state)}`;
-    const words = await page.locator('.pane h2').allInnerTexts();
+    const words = await page.locator('.side-outcome h2').allInnerTexts();
     await page.goto('about:blank');
     await page.goto(await address(path('zh', hash)));
     await ownProgram(page);
@@ -228,7 +222,7 @@ test('settings round-trip through the address', () =>
     assert.equal(await page.locator('#seed-number').inputValue(), '123456789012');
     assert.equal(await page.locator('.choice select').inputValue(), 'xoshiro128++');
     assert.deepEqual(words, ['A Your own program', 'B Sattolo']);
-    assert.match(await page.locator('.pane h2').first().innerText(), /^A 链接里的程序$/);
+    assert.match(await page.locator('.side-outcome h2').first().innerText(), /^A 链接里的程序$/);
     // The other language has the same settings.
     await page.locator('.site-head a.switch[hreflang]').click();
     await page.waitForURL(/some\/sub\/path\/lab\/shuffle\/#a=program/);
@@ -252,7 +246,6 @@ test('a shared link shows a result without a click, and leaves the full run to b
     await page.locator('.side-outcome').filter({ hasText: /Fair.*sample of 20,000 trials/s }).waitFor();
     await page.locator('.side-outcome').filter({ hasText: /Unfair.*sample of 1\sM trials/s }).waitFor();
     assert.doesNotMatch(await page.locator('main').innerText(), /you wrote|your own program/i);
-    assert.match(await page.locator('.pane').first().innerText(), /Not run yet/);
     await assertAccessible(page, 'the preview of a shared link');
     await assertFits(page, 'the preview of a shared link');
     await run(page);
@@ -272,12 +265,12 @@ test('a program runs until its verdict is clear, and to the end on request', () 
     await editor(page).fill('swap(a, 0, rand(2));');
     await run(page);
     await over(page);
-    assert.match(await page.locator('.prog').innerText(), /A has its verdict after 50,000 trials/);
+    assert.match(await page.locator('.trials-status').innerText(), /the shuffle has its verdict after 50,000 trials/);
     await page.waitForTimeout(600);
-    await page.getByRole('button', { name: /Run all 100\sM trials/ }).click();
-    // A run that is stopped before its first count has no results, and the page goes back to "No trials yet".
-    await page.locator('.prog .left').waitFor();
-    await page.getByRole('button', { name: 'Stop and keep results' }).click();
+    await page.getByRole('button', { name: 'Run all' }).click();
+    // A run that is stopped before its first count has no results.
+    await page.locator('.trials-status .left').waitFor();
+    await page.getByRole('button', { name: 'Stop' }).click();
     await over(page, /stopped/);
   }));
 
@@ -294,6 +287,7 @@ test('an invalid address gets precise messages and breaks nothing', () =>
     await page.getByRole('button', { name: 'Dismiss' }).click();
     assert.equal(await page.locator('.misread').count(), 0);
     // Changed by hand while the page is open.
+    await open(page, 'charts');
     await page.evaluate(() => { location.hash = '#n=3&k=2'; });
     await page.locator('.exact').first().getByText('0.407407407407').waitFor();
   }));
@@ -323,6 +317,7 @@ test('the view of the servers changes without a new run, new settings show their
     assert.match(await page.locator('.further .exact').innerText(), /Requests sent to s0 fail: 22\.\d%/);
     assert.equal((await against(page)).words, words);
 
+    await open(page, 'settings');
     await page.locator('#k-number').fill('1');
     // 1/7 + 6/7 * 5/7 = 37/49
     assert.match(await page.locator('.exact').first().innerText(), /exactly 0\.755102040816\.$/);
@@ -330,35 +325,13 @@ test('the view of the servers changes without a new run, new settings show their
     assert.equal((await against(page)).words, words);
   }));
 
-test('after a sweep of seeds, a seed can be chosen by keyboard or by click', () =>
-  visit(path('en', '#trials=20000'), LONG, async (page) => {
-    await run(page);
-    await over(page);
-    assert.match(await page.locator('.seeds').innerText(), /A is biased with all 64 seeds\./);
-    const strip = page.locator('.strip');
-    assert.match(await strip.getAttribute('aria-valuetext'), /^seed 42, A: biased, B: /);
-    await strip.focus();
-    await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('ArrowUp');
-    assert.equal(await strip.getAttribute('aria-valuenow'), '11');
-    assert.match(await strip.getAttribute('aria-valuetext'), /A: biased/, 'the verdicts stay');
-    await page.keyboard.press('Enter');
-    await over(page);
-    // The picture is redrawn while the button is down, as happens when a verdict arrives.
-    await strip.hover({ position: { x: 2, y: 6 } });
-    await page.mouse.down();
-    await page.keyboard.press('ArrowRight');
-    assert.equal(await strip.getAttribute('aria-valuenow'), '12');
-    await page.mouse.up();
-    await page.waitForFunction(() => document.querySelector('.strip').ariaValueNow === '0');
-    await over(page);
-  }));
-
 test('every picture has a sentence and a table, and tables, pictures and the link can be exported', () =>
   visit(path('en', '#trials=200000'), LONG, async (page) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await run(page);
     await over(page);
+    await open(page, 'exports');
+    await open(page, 'charts');
     const save = async (kind) => {
       const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: kind, exact: true }).click()]);
       return [download.suggestedFilename(), await readFile(await download.path())];
@@ -389,7 +362,7 @@ test('every picture has a sentence and a table, and tables, pictures and the lin
     await page.waitForFunction(() => [...document.querySelectorAll('.picture')].every((picture) => picture.querySelector('table tbody tr')));
     const texts = await page.locator('.picture').evaluateAll((pictures) =>
       pictures.map((picture) => ['.verdict', 'caption'].map((selector) => picture.querySelector(selector).innerText)));
-    assert.equal(texts.length, 10);
+    assert.equal(texts.length, 7);
     for (const [sentence, caption] of texts) assert.ok(sentence.length > 20 && caption.length > 10, `${sentence}: ${caption}`);
     await assertAccessible(page, 'all tables open');
   }));
@@ -405,6 +378,7 @@ test('at 320 and 768 px everything fits, after a run, with a program and with a 
       await drawn(page);
       await check(`${widths[0]} px`);
     };
+    await open(page, 'charts');
     await inBothWidths((where) => assertFits(page, `before, ${where}`));
     await run(page);
     await over(page);
@@ -421,8 +395,7 @@ test('at 320 and 768 px everything fits, after a run, with a program and with a 
 
 test('without JavaScript the exact values are shown, and nothing appears to be running', () =>
   visit(path('en'), { javascript: false }, async (page) => {
-    assert.match(await page.locator('.exact').first().innerText(), /0\.224169576712/);
-    assert.equal(await page.locator('.drawn svg').count() >= 8, true);
+    assert.match(await verdict(page).innerText(), /^Unfair\. Original position: 0\.2242/);
     assert.equal(await page.locator('.act-run').isVisible(), false);
     assert.equal(await page.locator('.settings .slider').first().isVisible(), false);
     assert.match(await page.locator('.lab-title').innerText(), /need JavaScript/);

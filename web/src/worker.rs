@@ -21,9 +21,7 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 use crate::site::load_failure::LoadFailure;
 use crate::strings::Lang;
 use worker::message;
-pub use worker::{
-    Experiment, Request, Response, SeedSweepSettings, ServiceExperiment, ShuffleUnderTest, Update,
-};
+pub use worker::{Experiment, Request, Response, ServiceExperiment, ShuffleUnderTest, Update};
 
 /// A handle to a web worker. Dropping it terminates the worker.
 pub struct WorkerHandle {

@@ -49,7 +49,6 @@ fn count(
         seed: page.lesson().seed,
         trials: TRIALS,
         until_clear: false,
-        strip: None,
     };
     worker.ask(Request::Run(0, experiment));
     Box::new(worker)

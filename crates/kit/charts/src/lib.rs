@@ -20,7 +20,7 @@
 //! positions, both counted from 0. A share is a fraction of 1. A double line marks the fair share.
 //!
 //! **Out of scope.** No chart grammar, no legends that a sentence can replace, no hover: an interactive chart exposes
-//! its layout ([`MatrixLayout`], [`SeedLayout`]) and the page handles the pointer.
+//! its layout ([`MatrixLayout`]) and the page handles the pointer.
 
 mod chart;
 mod description;
@@ -31,7 +31,6 @@ mod chi_squared;
 mod experiment;
 mod first_position;
 mod permutations;
-mod seed_strip;
 mod servers;
 mod sparkline;
 mod threads;
@@ -56,7 +55,6 @@ pub use ink::{Ink, Theme};
 pub use number::{count, grouped, percent, share, share_tight, times};
 pub use pen::{Anchor, Pen, TextFormat};
 pub use permutations::Permutations;
-pub use seed_strip::{Fairness, SeedLayout, SeedStrip};
 pub use servers::Servers;
 pub use sparkline::Sparkline;
 pub use spreadsheet::{Field, csv_line, csv_start};

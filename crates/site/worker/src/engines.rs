@@ -5,7 +5,7 @@ use balance::run::Settings;
 use balance::{Refusal, Shuffle};
 use lesson::{Job, Progress};
 use load_world::trials::{SEEDS, StormJob, StormSeeds, Sweep, TailLatencyJob, TailSettings};
-use shuffle_world::trials::{PartialResult, SeedSweep, ShuffleJob};
+use shuffle_world::trials::{PartialResult, ShuffleJob};
 
 use crate::work::{FIRST_BUDGET, Task, refused};
 use crate::{Experiment, Request, ServiceExperiment, ShuffleUnderTest, Update, Work};
@@ -51,21 +51,10 @@ fn shuffle_work(experiment: &Experiment, kind: Kind, name: &str) -> Result<Work,
         generator: kind,
         seed,
     };
-    let mut tasks: Vec<Box<dyn Task>> = vec![Box::new(CountingTask {
+    let tasks: Vec<Box<dyn Task>> = vec![Box::new(CountingTask {
         job: ShuffleJob::new(settings, trials)?,
         trials,
     })];
-    if let Some(strip) = experiment.strip {
-        tasks.push(Box::new(SeedSweep::new(
-            strip.first,
-            strip.seeds,
-            strip.trials,
-            move |seed| {
-                let settings = Settings { seed, ..settings };
-                Box::new(ShuffleJob::new(settings, strip.trials).expect("only the seed differs"))
-            },
-        )));
-    }
     Ok(Work::new(tasks, Vec::new(), FIRST_BUDGET))
 }
 
@@ -140,7 +129,7 @@ mod tests {
     use crate::tests::{all_updates, experiment};
 
     #[test]
-    fn a_run_tells_what_it_counts_then_the_seeds_then_that_it_is_over() {
+    fn a_run_tells_what_it_counts_and_then_that_it_is_over() {
         // Slices of 8 ms keep their size. Slower ones shrink to a single trial within the first 2,700.
         for (tick, trials) in [(8.0, 50_000), (40.0, 3_000)] {
             let what = ShuffleUnderTest::Shuffle("two_random_n_swaps".into());
@@ -159,10 +148,7 @@ mod tests {
             assert_eq!(partials[0], FIRST_BUDGET, "the first slice is told");
             assert!(partials.len() > 2 && partials.is_sorted(), "{partials:?}");
             assert_eq!(partials.last(), Some(&trials));
-            let Some(Update::Seeds(verdicts)) = update.iter().rev().nth(1) else {
-                panic!("seeds come last: {update:?}")
-            };
-            assert_eq!(verdicts.biased, [true; 8]);
+            assert!(matches!(update.last(), Some(Update::Over)));
         }
     }
 

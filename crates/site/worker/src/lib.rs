@@ -36,7 +36,7 @@ mod tests;
 use load_world::trials::{Recovery, StormResults, StormSettings, TailResults, TailSettings};
 use serde::{Deserialize, Serialize};
 use shuffle_world::script::ScriptError;
-use shuffle_world::trials::{PartialResult, Verdicts};
+use shuffle_world::trials::PartialResult;
 
 /// A request from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -88,8 +88,6 @@ pub struct Experiment {
     pub trials: u64,
     /// Whether a program stops running once its verdict is conclusive.
     pub until_clear: bool,
-    /// An optional seed sweep to run afterwards.
-    pub strip: Option<SeedSweepSettings>,
 }
 
 /// The shuffle under test.
@@ -99,17 +97,6 @@ pub enum ShuffleUnderTest {
     Shuffle(String),
     /// The learner's program.
     Program(String),
-}
-
-/// A seed sweep: many seeds, with a few trials each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SeedSweepSettings {
-    /// The first seed.
-    pub first: u64,
-    /// The number of seeds.
-    pub seeds: u64,
-    /// Trials per seed.
-    pub trials: u64,
 }
 
 /// A worker's message about a run.
@@ -130,8 +117,6 @@ pub enum Update {
     FirstTrial(Vec<u8>, Option<Vec<(usize, usize)>>),
     /// The counts so far, and the planned number of trials.
     Partial(Box<PartialResult>, u64),
-    /// The verdicts of the seeds so far.
-    Seeds(Verdicts),
     /// The latencies so far.
     Tails(Box<TailResults>),
     /// The p99 latency of A and B at each load so far, in order.

@@ -11,7 +11,7 @@ use shuffle_world::script::{
     is_sandboxed, judging_at, needs_laboratory, needs_length, open, open_go, open_go_shuffle,
     until_pattern,
 };
-use shuffle_world::trials::{ProgramJob, Proof, SeedSweep};
+use shuffle_world::trials::{ProgramJob, Proof};
 
 use crate::sandbox::Link;
 use crate::shuffles::Notice;
@@ -131,12 +131,7 @@ fn work(request: &Request, program: Program) -> Result<Work, Update> {
     };
     let kind = Kind::named(&experiment.generator).map_err(refused)?;
     let Experiment {
-        n,
-        k,
-        seed,
-        trials,
-        strip,
-        ..
+        n, k, seed, trials, ..
     } = *experiment;
     Shuffle::FisherYates.check(n).map_err(refused)?;
     let mut opening = Vec::new();
@@ -146,7 +141,7 @@ fn work(request: &Request, program: Program) -> Result<Work, Update> {
     }
     let proof: Rc<Cell<Proof>> = Rc::default();
     let has_pattern: Rc<Cell<bool>> = Rc::default();
-    let mut counted = ProgramJob::new(program.clone(), n, k, kind, seed, trials);
+    let mut counted = ProgramJob::new(program, n, k, kind, seed, trials);
     if experiment.until_clear {
         counted = until_pattern(counted.until_clear(proof.clone()), has_pattern.clone());
     }
@@ -156,28 +151,10 @@ fn work(request: &Request, program: Program) -> Result<Work, Update> {
             n,
             k,
             proof,
-            has_pattern: has_pattern.clone(),
+            has_pattern,
         }),
     };
-    let mut tasks: Vec<Box<dyn Task>> = vec![Box::new(judged), Box::new(counted)];
-    if let Some(strip) = strip {
-        let sweep = SeedSweep::new(strip.first, strip.seeds, strip.trials, move |seed| {
-            Box::new(ProgramJob::new(
-                program.clone(),
-                n,
-                k,
-                kind,
-                seed,
-                strip.trials,
-            ))
-        });
-        let is_skipped = if experiment.until_clear {
-            has_pattern
-        } else {
-            Rc::default()
-        };
-        tasks.push(Box::new(SweepTask { sweep, is_skipped }));
-    }
+    let tasks: Vec<Box<dyn Task>> = vec![Box::new(judged), Box::new(counted)];
     Ok(Work::new(tasks, opening, FIRST_RUNS))
 }
 
@@ -248,25 +225,6 @@ impl Task for JudgeTask {
     }
 }
 
-/// The run of other seeds. It tests only positions, so it is skipped for a bias in another pattern.
-struct SweepTask {
-    sweep: SeedSweep,
-    is_skipped: Rc<Cell<bool>>,
-}
-
-impl Task for SweepTask {
-    fn advance(&mut self, budget: u64) -> Progress {
-        if self.is_skipped.get() {
-            return Progress { done: 0, total: 0 };
-        }
-        Task::advance(&mut self.sweep, budget)
-    }
-
-    fn news(&self) -> Update {
-        self.sweep.news()
-    }
-}
-
 impl Task for ProgramJob {
     fn advance(&mut self, budget: u64) -> Progress {
         Job::advance(self, budget)
@@ -315,17 +273,10 @@ mod tests {
         let rotation = "let by = rand(n); for i in 0..by { let x = a.remove(0); a.push(x); }";
         let what = ShuffleUnderTest::Program(rotation.into());
         let updates = all_updates(of(&Request::Run(1, experiment(what))).unwrap(), 4.0);
-        let [
-            ..,
-            Update::Partial(counts, total),
-            Update::Seeds(seeds),
-            Update::Over,
-        ] = &updates[..]
-        else {
+        let [.., Update::Partial(counts, total), Update::Over] = &updates[..] else {
             panic!("{updates:?}")
         };
         assert_eq!([counts.trials, *total], [2_000; 2]);
-        assert!(seeds.biased.is_empty());
     }
 
     #[test]

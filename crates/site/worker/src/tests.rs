@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use crate::{Experiment, SeedSweepSettings, ShuffleUnderTest, Update, Work};
+use crate::{Experiment, ShuffleUnderTest, Update, Work};
 
 pub(crate) fn experiment(what: ShuffleUnderTest) -> Experiment {
     Experiment {
@@ -13,11 +13,6 @@ pub(crate) fn experiment(what: ShuffleUnderTest) -> Experiment {
         seed: 42,
         trials: 50_000,
         until_clear: true,
-        strip: Some(SeedSweepSettings {
-            first: 0,
-            seeds: 8,
-            trials: 1_000,
-        }),
     }
 }
 

@@ -4,8 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use balance::Refusal;
-use lesson::{Job, Progress};
-use shuffle_world::trials::SeedSweep;
+use lesson::Progress;
 
 use crate::Update;
 use crate::shuffles::Notice;
@@ -138,16 +137,6 @@ fn next_budget(budget: u64, took: f64) -> u64 {
 
 pub(crate) fn refused(refusal: Refusal) -> Update {
     Update::Refused(refusal.to_string())
-}
-
-impl Task for SeedSweep {
-    fn advance(&mut self, budget: u64) -> Progress {
-        Job::advance(self, budget)
-    }
-
-    fn news(&self) -> Update {
-        Update::Seeds(self.partial())
-    }
 }
 
 #[cfg(test)]

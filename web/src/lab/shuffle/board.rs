@@ -1,17 +1,44 @@
-//! The details below the first screen: A and B side by side, the comparisons, and the film.
+//! The charts that open on request: one trial of each side, the comparisons, and the film.
 
 use gloo::timers::callback::Timeout;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::names;
-use super::pane::{PaneView, heading};
+use super::pane::{first_trial, heading};
 use super::requests::Requests;
 use super::settings::Settings;
 use super::state::Phase;
 use super::view::{View, Views, degrees};
 use crate::lab::picture::{Picture, RenderedChart};
 use crate::strings::Lang;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct MoreChartsProps {
+    pub lang: Lang,
+    pub children: Html,
+}
+
+/// A fold whose charts are drawn only while it is open.
+#[component]
+pub(super) fn MoreCharts(MoreChartsProps { lang, children }: &MoreChartsProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let ontoggle = {
+        let is_open = is_open.setter();
+        move |event: Event| {
+            let target = event.target_unchecked_into::<web_sys::Element>();
+            if target.class_name().contains("more-charts") {
+                is_open.set(target.has_attribute("open"));
+            }
+        }
+    };
+    html! {
+        <details class="on-request more-charts needs-script" {ontoggle}>
+            <summary>{ lang.say("More charts: swaps, whole orders, and servers", "更多图表：交换过程、整体顺序和服务器") }</summary>
+            if *is_open { { children.clone() } }
+        </details>
+    }
+}
 
 /// Properties of [`Board`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -27,8 +54,6 @@ pub(crate) struct BoardProps {
     pub phases: [Phase; 2],
     /// The width of the charts.
     pub width: u32,
-    /// The width of the board.
-    pub board_width: u32,
     /// Called with new settings for the servers.
     pub change: Callback<Settings>,
 }
@@ -44,21 +69,23 @@ pub(crate) fn Board(
         phases,
         width,
         change,
-        board_width,
     }: &BoardProps,
 ) -> Html {
     let (lang, width) = (*lang, *width);
-    let top = views.top();
     let live = phases.contains(&Phase::Counting);
     let pane = |side: usize| {
-        html! {
-            <PaneView {lang} {side} name={names::name(&settings.programs[side], theirs[side], lang)} n={settings.n} view={views.sides[side].clone()} {top} phase={phases[side]} {width} />
-        }
+        let name = names::name(&settings.programs[side], theirs[side], lang);
+        first_trial(
+            [["A ", "B "][side], name].concat(),
+            &views.sides[side],
+            settings.n,
+            width,
+            lang,
+        )
     };
     html! {
         <>
             <div class="ab">{ pane(0) }{ pane(1) }</div>
-            <div class="scale">{ Html::from_html_unchecked(RenderedChart::new(&charts::BiasKey, (*board_width).clamp(280, 580), lang).svg) }</div>
             <Comparisons {lang} {live} {width} settings={settings.clone()} views={views.clone()} change={change.clone()} />
             <Requests {lang} settings={settings.clone()} theirs={*theirs} views={views.clone()} />
         </>
@@ -108,16 +135,16 @@ fn ComparisonCharts(
 ) -> Html {
     let lang = *lang;
     html! {
-            <div class="further">
-            <section>
+        <div class="further">
+            if views.sides.iter().any(|view| view.trials() > 0) { <section>
                 { heading(&lang.say(
                     format!("Chi-squared of the matrix by number of trials, {} degrees of freedom", degrees(settings.n)),
                     format!("矩阵的卡方随试验次数的变化，自由度 {}", degrees(settings.n)),
-                ), both_bases(views, true, lang)) }
+                ), both_bases(views, lang)) }
                 <Picture {lang} live={*live} drawn={RenderedChart::new(&views.course(), *width, lang)}>
                     if let Some(note) = missed_bias(views, lang) { <p class="verdict">{ note }</p> }
                 </Picture>
-            </section>
+            </section> }
             <ServersView {lang} live={*live} width={*width} settings={settings.clone()} views={views.clone()} change={change.clone()} />
             <PermutationsView {lang} live={*live} width={*width} side={0} n={settings.n} view={views.sides[0].clone()} />
             <PermutationsView {lang} live={*live} width={*width} side={1} n={settings.n} view={views.sides[1].clone()} />
@@ -177,7 +204,11 @@ fn ServersView(
     let lost = settings.dead.filter(|_| !settings.retries);
     html! {
         <section>
-            { heading(&title(settings, lang), both_bases(views, false, lang)) }
+            { heading(&title(settings, lang), both_bases(views, lang)) }
+            <p class="verdict">{ lang.say(
+                "Here the elements are servers, s0, s1 and so on, which a client tries in the shuffled order.",
+                "这里把元素看作服务器 s0、s1 等，客户端按洗牌后的顺序尝试它们。",
+            ) }</p>
             <p class="asks">
                 <label>{ lang.say("Down ", "宕机 ") }
                     <select onchange={choose}>
@@ -203,12 +234,9 @@ fn ServersView(
     }
 }
 
-/// The basis of a chart that shows both sides. One that `needs_trials` has no exact form.
-fn both_bases(views: &Views, needs_trials: bool, lang: Lang) -> String {
-    let [a, b] = views.sides.each_ref().map(|view| match view.trials() {
-        0 if needs_trials => lang.say("no trials yet", "还没有试验").to_owned(),
-        _ => view.basis(lang),
-    });
+/// The basis of a chart that shows both sides.
+fn both_bases(views: &Views, lang: Lang) -> String {
+    let [a, b] = views.sides.each_ref().map(|view| view.basis(lang));
     match a == b {
         true => a,
         false => lang.say(format!("A: {a}; B: {b}"), format!("A：{a}；B：{b}")),
@@ -216,7 +244,7 @@ fn both_bases(views: &Views, needs_trials: bool, lang: Lang) -> String {
 }
 
 /// The warning for a chart that is based on the test of the matrix, if that test misses a known bias.
-pub(super) fn missed_bias(views: &Views, lang: Lang) -> Option<String> {
+fn missed_bias(views: &Views, lang: Lang) -> Option<String> {
     let sides = match views.sides.each_ref().map(View::matrix_misses_bias) {
         [false, false] => return None,
         [true, false] => "A",

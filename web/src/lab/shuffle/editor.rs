@@ -7,11 +7,11 @@ use shuffle_world::script::{Fix, ScriptError, go_source};
 use web_sys::{Blob, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::export::CopyLink;
 use super::findings::Offer;
 use super::names;
 use super::selection::{SelectionButtons, reveal};
 use super::settings::{Settings, built_in};
+use crate::components::with_code;
 use crate::strings::Lang;
 use crate::worker::ShuffleUnderTest;
 
@@ -34,6 +34,8 @@ pub(crate) struct EditorProps {
     pub mistake: Option<ScriptError>,
     /// The first and last line of the code that it judged.
     pub judged: Option<[usize; 2]>,
+    /// Whether to mark and offer to fix a known mistake. Before a run, that would give the verdict away.
+    pub offers_fix: bool,
     /// Runs a side with another part of its text selected.
     pub accept: Callback<(usize, Offer)>,
     /// Called with new settings.
@@ -55,6 +57,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         theirs,
         mistake,
         judged,
+        offers_fix,
         accept,
         change,
         start,
@@ -62,7 +65,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
     } = props;
     let (lang, side) = (*lang, *side);
     let what = &settings.programs[side];
-    let name = lang.say(["Program A", "Program B"], ["程序 A", "程序 B"])[side];
+    let name = lang.say(["Shuffle", "Compare with"], ["洗牌", "对照"])[side];
     let area = use_node_ref();
     let frame = use_node_ref();
     let notable = mistake.as_ref().map(|error| [error.line; 2]).or(*judged);
@@ -157,7 +160,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
     });
     let is_fair =
         (settings.shuffle(side)).is_some_and(|shuffle| names::is_fair(shuffle, settings.n));
-    let mend = Fix::of(&text).filter(|_| !is_fair);
+    let mend = Fix::of(&text).filter(|_| !is_fair && *offers_fix);
     let lines = text.split('\n').count();
     let wrong = (mistake.as_ref().map(|error| (error.line, error.line)))
         .or(mend.map(|mend| (mend.first, mend.last)));
@@ -179,6 +182,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                     }) }
                     <option selected={!is_built_in} value="program">{ names::name(&ShuffleUnderTest::Program(String::new()), *theirs, lang) }</option>
                 </select>
+                if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={write} /> }
             </header>
             <div ref={frame} class={classes!("editor", mistake.is_some().then_some("bad"))}>
                 <LineNumbers {lines} {wrong} {judged} />
@@ -189,25 +193,39 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                     aria-invalid={mistake.is_some().then_some("true")} aria-describedby={said} />
                 </div></div>
             </div>
-            <p class="exports">
-                <button class="btn small" type="button" onclick={start.reform(|_: MouseEvent| ())}>{ lang.say("Run", "运行") }</button>
-                if !is_built_in { <SelectionButtons {lang} text={text.clone()} area={area.clone()} judge={accept.reform(move |text| (side, Offer::Text(text)))} /> }
-                if let Some(mend) = mend { <FixButton {lang} {mend} text={text.clone()} take={write} /> }
-                if !is_built_in { <RestoreButton {lang} text={text.clone()} {original} {edit} /> }
-                if side == 0 { <CopyLink {lang} hash={settings.to_hash()} /> }
-            </p>
+            if !is_built_in {
+                <p class="exports">
+                    <SelectionButtons {lang} text={text.clone()} area={area.clone()} judge={accept.reform(move |text| (side, Offer::Text(text)))} />
+                    <RestoreButton {lang} text={text.clone()} {original} {edit} />
+                </p>
+            }
             <div class="why" id={said}>
                 if text.len() > shuffle_world::script::LENGTH {
                     <p class="refusal">{ lang.say("A program may have 20,000 bytes. Shorten this one, or it will neither run nor be kept in the address.", "程序最多 20,000 字节。请缩短它，否则既不能运行，也不会保存在网址里。") }</p>
                 }
                 if let Some(error) = mistake {
                     <ErrorMessage {lang} mistake={error.clone()} text={text.clone()} {area} />
+                } else if is_built_in {
+                    <p>{ with_code(variables(settings.shuffle(side), lang)) }</p>
                 } else {
                     <p>{ names::sentence(settings, side, *theirs, lang) }{ for judged.map(|lines| judged_sentence(lines, lang)) }</p>
                 }
             </div>
-            <LanguageReference {lang} />
+            if side == 1 { <LanguageReference {lang} /> }
         </section>
+    }
+}
+
+fn variables(shuffle: Option<balance::Shuffle>, lang: Lang) -> &'static str {
+    match shuffle {
+        Some(balance::Shuffle::TwoRandom { .. }) => lang.say(
+            "`a` is the list, `n` its length, `k` the number of swaps.",
+            "`a` 是列表，`n` 是它的长度，`k` 是交换次数。",
+        ),
+        _ => lang.say(
+            "`a` is the list, and `n` its length.",
+            "`a` 是列表，`n` 是它的长度。",
+        ),
     }
 }
 
@@ -307,12 +325,12 @@ struct LanguageReferenceProps {
 fn LanguageReference(&LanguageReferenceProps { lang }: &LanguageReferenceProps) -> Html {
     html! {
         <details class="language">
-            <summary>{ lang.say("Language reference", "语言参考") }</summary>
+            <summary>{ lang.say("What you can paste", "可以粘贴什么") }</summary>
             <p>{ lang.say(
                 "In Go or JavaScript, paste a bare loop, a function, a method, a whole file or a Markdown fence. A bare loop gets a list of any name, its length n, and k from the settings. Go can draw from math/rand, math/rand/v2 and crypto/rand. JavaScript runs in a sandbox, which may not load offline, and gets trials instead of a proof.",
                 "可以粘贴 Go 或 JavaScript 的循环、函数、方法、整个文件或 Markdown 代码块。单独的循环可以使用一个列表（名字不限）、它的长度 n 和设置中的 k。Go 可以使用 math/rand、math/rand/v2 和 crypto/rand。JavaScript 在沙箱中运行（离线时可能无法载入），只做试验，不做证明。",
             ) }</p>
-            <p>{ lang.say("You can also use the script language Rhai, as the examples of program B do:", "也可以像程序 B 的示例那样，使用脚本语言 Rhai：") }</p>
+            <p>{ lang.say("You can also use the script language Rhai, as the examples in this field do:", "也可以像这个编辑框里的示例那样，使用脚本语言 Rhai：") }</p>
             <dl>
                 <dt><code>{ "a" }</code></dt><dd>{ lang.say("the list: 0, 1, .., n−1 at first; what it holds at the end is the result", "列表：开始时是 0, 1, .., n−1，结束时的内容就是结果") }</dd>
                 <dt><code>{ "n" }</code>{ ", " }<code>{ "k" }</code></dt><dd>{ lang.say("its length, and the number of swaps in the settings", "列表长度，和设置中的交换次数") }</dd>

@@ -139,7 +139,7 @@ pub(super) fn CopyLink(CopyLinkProps { lang, hash }: &CopyLinkProps) -> Html {
     };
     html! {
         <>
-            <button class="btn text small" type="button" onclick={copy}>{ lang.say("Copy link", "复制链接") }</button>
+            <button class="btn small" type="button" onclick={copy}>{ lang.say("Copy link", "复制链接") }</button>
             <span class="quiet" role="status">if told.0 == *hash { { told.1 } }</span>
         </>
     }

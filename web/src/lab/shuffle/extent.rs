@@ -23,23 +23,23 @@ impl Extent {
                 "the order of {n} elements never changes",
                 "{n} 个元素的顺序始终不变"
             ),
-            _ if bias.missing == 0 => {
+            Extent::Positions(_) if bias.missing == 0 => {
                 let ratio = ratio(bias, lang);
-                let what = match self {
-                    Extent::Orders(_) => lang.say("orders", "顺序"),
-                    Extent::Positions(_) => lang.say("positions", "位置"),
-                };
+                say!(
+                    lang,
+                    "some positions are {ratio} times as likely as others",
+                    "有些位置的概率是另一些的 {ratio} 倍"
+                )
+            }
+            Extent::Orders(_) if bias.missing == 0 => {
+                let ratio = ratio(bias, lang);
                 if n == shown {
-                    say!(
-                        lang,
-                        "{what} differ {ratio} to 1",
-                        "{what}相差 {ratio} 比 1"
-                    )
+                    say!(lang, "orders differ {ratio} to 1", "顺序相差 {ratio} 比 1")
                 } else {
                     say!(
                         lang,
-                        "{what} differ {ratio} to 1 for {n} elements",
-                        "{n} 个元素时{what}相差 {ratio} 比 1"
+                        "orders differ {ratio} to 1 for {n} elements",
+                        "{n} 个元素时顺序相差 {ratio} 比 1"
                     )
                 }
             }

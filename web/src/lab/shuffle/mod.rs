@@ -8,14 +8,14 @@
 //!   findings   which code of a paste was judged, with its warnings; `extent` words the size of its bias
 //!   view       builds charts from state, exact and verdict
 //!   here       owns the state: exchanges messages with two workers and updates the URL
-//!   editor, progress, summary   the first screen
-//!   board, panel ..             the details and the settings below it
+//!   editor, progress, summary   the first screen: the shuffle, n and the button, the verdict and its bars
+//!   pane, sweeps                the heat map, and the links to experiments
+//!   board, panel                what opens on request: more charts, and the settings
 //!   sides      the page's other side: `table` takes counts or a program's output, and `output` shows their verdict
 //!   address    the URL hash, with the settings and that table
 //! ```
 //!
-//! Before the first run the charts show exact probabilities, so the pre-rendered page is correct. A run's counts then
-//! converge to them.
+//! Nothing is judged before you press Run. Without JavaScript, the heat map has the exact probabilities.
 
 pub mod settings;
 pub mod state;
@@ -37,10 +37,10 @@ mod pane;
 mod panel;
 mod progress;
 mod requests;
-mod seed_picker;
 mod selection;
 mod sides;
 mod summary;
+mod sweeps;
 mod table;
 mod verdict;
 mod workers;
@@ -57,15 +57,16 @@ use crate::lab::url_hash::{ParsedHash, use_url_hash};
 use crate::page::Assets;
 use crate::strings::Lang;
 use address::Address;
-use board::Board;
+use board::{Board, MoreCharts};
 use editor::Editor;
 use exact::{Exact, first_trial};
 use findings::Offer;
+use pane::HeatMaps;
 use panel::Panel;
-use progress::{ProgressBar, RunStatus};
+use progress::{RunButton, RunStatus};
 use settings::Settings;
 use sides::{Side, Visit};
-use state::{LabAction, LabState};
+use state::{LabAction, LabState, Phase};
 use summary::Summary;
 use table::{Table, TableJudge};
 use view::{View, Views, degrees};
@@ -180,13 +181,6 @@ pub(crate) fn ShuffleLaboratory(
             file => show_output.emit(file),
         })
     };
-    let start_seed = {
-        let settings = lab.settings.clone();
-        run.reform(move |seed| {
-            let settings = settings.clone();
-            (Settings { seed, ..settings }, RunLength::UntilClear)
-        })
-    };
     let stop = {
         let dispatch = lab.dispatcher();
         Callback::from(move |()| {
@@ -251,17 +245,23 @@ pub(crate) fn ShuffleLaboratory(
     let doing = RunStatus::of(lab);
     let theirs = [0, 1].map(|side| lab.is_theirs(side));
     // The first screen shows a link's preview until the full run starts.
-    let foremost = match &lab.look {
-        Some(look) => [0, 1].map(|side| {
-            let pane = &look.panes[side];
-            let mut view =
-                View::new(shown.n, pane, exact[side].clone(), None).judged(&shown, side, pane);
-            view.learn(&findings[side]);
-            view
-        }),
-        None => views.sides.clone(),
-    };
-    let announcement = announcement(lab, doing, &foremost, lang);
+    let foremost = [0, 1].map(|side| {
+        let pane = &lab.look.as_ref().map_or(&lab.panes, |look| &look.panes)[side];
+        if pane.phase == Phase::Idle {
+            return View::new(shown.n, pane, None, None);
+        }
+        let mut view =
+            View::new(shown.n, pane, exact[side].clone(), None).judged(&shown, side, pane);
+        view.learn(&findings[side]);
+        view
+    });
+    // B is only a fair shuffle to compare with, unless you have chosen another, or the generator has spoiled it.
+    let shows_b =
+        shown.programs[1] != Settings::default().programs[1] || foremost[1].verdict().is_bad();
+    let has_started = panes.iter().any(|pane| pane.phase != Phase::Idle);
+    let maps = if has_started { &foremost } else { &views.sides };
+    let live = phases.contains(&Phase::Counting);
+    let announcement = announcement(lab, doing, &foremost, shows_b, lang);
     html! {
         <main class={classes!("lab-grid", "shuffle-lab", visit.class())}>
             { sides::title(lang, visit.side, &show) }
@@ -269,11 +269,14 @@ pub(crate) fn ShuffleLaboratory(
                 <TableJudge {lang} {worker} linked={(*linked).clone()} change={change_table} file={visit.file.clone()} language={findings[0].foreign.clone()} />
             }
             <div class="settings first-program">
-                <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} judged={findings[0].lines} accept={accept.clone()} change={change.clone()} start={start.clone()} on_output={show_output.reform(Some)} />
+                <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} judged={findings[0].lines} accept={accept.clone()} change={change.clone()} start={start.clone()} offers_fix={has_started} on_output={show_output.reform(Some)} />
+                <div class="ask">
+                    { panel::length_slider(&lab.settings, &change, lang) }
+                    <RunButton {lang} is_running={progress::can_stop(lab)} ended_early={enough != [None, None]} start={start.clone()} {stop} />
+                </div>
             </div>
             <section class="board" id="results" aria-label={lang.say("Results", "结果")}>
-                <ProgressBar {lang} done={lab.done()} counted={lab.counted()} errors={lab.panes.each_ref().map(|pane| pane.mistake.clone())} trials={lab.settings.trials} {enough} {open} look={lab.look.is_some()} is_looking={lab.look.as_ref().is_some_and(|look| look.is_busy())} {pace} {doing} earlier={!lab.earlier.is_empty()}
-                    start={start.clone()} {stop} {back} />
+                { progress::bar(lab, lang) }
                 if lab.panes.iter().any(|pane| pane.lost) {
                     <div class="misread" role="alert">
                         <p>{ lang.say(
@@ -292,17 +295,21 @@ pub(crate) fn ShuffleLaboratory(
                         <button class="btn small" type="button" onclick={dismiss.reform(|_: MouseEvent| ())}>{ lang.say("Dismiss", "知道了") }</button>
                     </div>
                 }
-                <Summary {lang} settings={shown.clone()} {theirs} views={foremost} panes={panes.clone()} accept={accept.clone()} />
+                <Summary {lang} settings={shown.clone()} {theirs} {shows_b} views={foremost.clone()} panes={panes.clone()} accept={accept.clone()} />
+                { progress::status(lab, pace, open, shows_b, &back, lang) }
                 <div class="in-detail" ref={board}>
-                    <p class="verdict">{ match lab.look {
-                        Some(_) => lang.say("The details are of the full run, which has not started.", "以下详情属于完整运行，它还没有开始。"),
-                        None => lang.say("Both programs in detail. The last charts treat the elements as a load balancer’s servers, s0, s1 and so on, which a client tries in the shuffled order.", "两个程序的详情。最后几张图把元素看作负载均衡的服务器 s0、s1 等，客户端按洗牌后的顺序尝试它们。"),
-                    } }</p>
-                    <Board {lang} settings={shown} {theirs} views={views.clone()} {phases} {width} {board_width} change={change_servers} />
+                    <HeatMaps {lang} settings={shown.clone()} {theirs} {shows_b} {has_started} {live} views={maps.clone()} {width} {board_width} />
+                    { sweeps::links(page, &shown) }
+                    <MoreCharts {lang}>
+                        if lab.look.is_some() {
+                            <p class="verdict">{ lang.say("These charts are of the full run, which has not started.", "这些图表属于完整运行，它还没有开始。") }</p>
+                        }
+                        <Board {lang} settings={shown.clone()} {theirs} views={views.clone()} {phases} {width} change={change_servers} />
+                    </MoreCharts>
                 </div>
                 <p class="vh" role="status">{ announcement }</p>
             </section>
-            <Panel page={page.clone()} settings={lab.settings.clone()} {panes} {theirs} {views} {change} {start} {start_seed} {accept} />
+            <Panel page={page.clone()} settings={lab.settings.clone()} {panes} {theirs} {views} {change} {start} {accept} />
         </main>
     }
 }
@@ -341,10 +348,19 @@ fn use_exact(settings: &Settings, side: usize) -> Option<Rc<Exact>> {
 }
 
 /// The announcement for screen readers: beginnings and ends, and every quarter of a run that takes long.
-fn announcement(lab: &LabState, doing: RunStatus, views: &[View; 2], lang: Lang) -> String {
+fn announcement(
+    lab: &LabState,
+    doing: RunStatus,
+    views: &[View; 2],
+    shows_b: bool,
+    lang: Lang,
+) -> String {
     let results = || {
         let [a, b] = views.each_ref().map(|view| view.headline(lang));
-        lang.say(format!("A: {a}. B: {b}."), format!("A：{a}。B：{b}。"))
+        match shows_b {
+            true => lang.say(format!("A: {a}. B: {b}."), format!("A：{a}。B：{b}。")),
+            false => a + lang.say(".", "。"),
+        }
     };
     match doing {
         RunStatus::Nothing | RunStatus::Failed => String::new(),
@@ -360,9 +376,7 @@ fn announcement(lab: &LabState, doing: RunStatus, views: &[View; 2], lang: Lang)
                 _ => lang.say("Running.", "正在运行。").to_owned(),
             }
         }
-        RunStatus::Seeds | RunStatus::Done => {
-            lang.say("Done. ", "完成。").to_owned() + results().as_str()
-        }
+        RunStatus::Done => lang.say("Done. ", "完成。").to_owned() + results().as_str(),
         RunStatus::Stopped => lang.say("Stopped. ", "已停止。").to_owned() + results().as_str(),
     }
 }

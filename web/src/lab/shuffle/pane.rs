@@ -1,61 +1,71 @@
-//! Pane A or B: the position matrix, the first-position chart, and one trial with a line per element.
+//! A side's charts below the bars: the heat map of positions and, on request, one trial with a line per element.
 
 use charts::Chart;
 use yew::prelude::*;
 
-use super::state::Phase;
+use super::names;
+use super::settings::Settings;
 use super::view::{ExactComparison, Swaps, View, threads};
 use crate::lab::picture::{Picture, RenderedChart};
 use crate::strings::Lang;
 
-/// Properties of [`PaneView`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct PaneViewProps {
-    /// The language.
+#[derive(PartialEq, Properties)]
+pub(super) struct HeatMapsProps {
     pub lang: Lang,
-    /// 0 for A, 1 for B.
-    pub side: usize,
-    /// The name of its shuffle.
-    pub name: &'static str,
-    /// The length of the list.
-    pub n: usize,
-    /// The data to show.
-    pub view: View,
-    /// The upper limit of the first-position chart's axis.
-    pub top: f64,
-    /// The phase of its run.
-    pub phase: Phase,
-    /// The width of the charts.
+    pub settings: Settings,
+    /// Which of the programs came with a link.
+    pub theirs: [bool; 2],
+    pub shows_b: bool,
+    /// Until then, only a page without JavaScript shows them.
+    pub has_started: bool,
+    /// Whether the counts are changing.
+    pub live: bool,
+    pub views: [View; 2],
+    /// The width of a chart, and of the board.
     pub width: u32,
+    pub board_width: u32,
 }
 
-/// One of the two panes.
 #[component]
-pub(crate) fn PaneView(props: &PaneViewProps) -> Html {
-    let PaneViewProps {
+pub(super) fn HeatMaps(props: &HeatMapsProps) -> Html {
+    let &HeatMapsProps {
         lang,
-        side,
-        name,
-        n,
-        view,
-        top,
-        phase,
+        shows_b,
+        live,
         width,
+        ..
     } = props;
-    let (lang, side, width) = (*lang, *side, *width);
-    let letter = ["A", "B"][side];
-    let live = *phase == Phase::Counting;
+    let hidden = (!props.has_started).then_some("script-less");
+    let map = |side: usize| {
+        let view = &props.views[side];
+        let name = names::name(&props.settings.programs[side], props.theirs[side], lang);
+        html! {
+            <section class="pane">
+                <div class={hidden}>
+                    <h2>if shows_b { { ["A ", "B "][side] }{ name } } else { { lang.say("All positions", "全部位置") } }</h2>
+                    { heading(lang.say("Where does each element end up?", "每个元素最终在哪个位置？"), view.basis(lang)) }
+                    if view.is_known() { <Picture {lang} {live} drawn={RenderedChart::new(&view.qualified_matrix(), width, lang)} /> }
+                </div>
+            </section>
+        }
+    };
+    let key = RenderedChart::new(&charts::BiasKey, props.board_width.clamp(280, 580), lang);
     html! {
-        <section class="pane" aria-labelledby={format!("pane-{letter}")}>
-            <h2 id={format!("pane-{letter}")}>{ letter }{ " " }{ *name }</h2>
-            { heading(lang.say("Where does each element end up?", "每个元素最终在哪个位置？"), view.basis(lang)) }
-            <Picture {lang} {live} drawn={RenderedChart::new(&view.qualified_matrix(), width, lang)} />
-            { heading(lang.say("Which element comes first?", "哪个元素排第一？"), view.basis(lang)) }
-            <Picture {lang} {live} drawn={RenderedChart::new(&view.first(Some(*top)), width, lang)}>
-                if let Some(against) = view.against_exact() { <p class="exact">{ comparison_text(against, lang) }</p> }
-            </Picture>
+        <>
+            <div class="ab heat-maps">{ map(0) }if shows_b { { map(1) } }</div>
+            if props.views[0].is_known() { <div class={classes!("scale", hidden)}>{ Html::from_html_unchecked(key.svg) }</div> }
+        </>
+    }
+}
+
+/// A side's first trial, and how near its counts are to the exact probability.
+pub(super) fn first_trial(title: String, view: &View, n: usize, width: u32, lang: Lang) -> Html {
+    html! {
+        <section class="pane">
+            <h2>{ title }</h2>
             { heading(lang.say("The swaps, one line per element", "交换过程，每个元素一条线"), lang.say("the first trial with this seed", "这个种子的第一次试验").to_owned()) }
-            <ThreadsView {lang} {width} n={*n} swaps={view.swaps()} known={view.is_known()} />
+            <ThreadsView {lang} {width} {n} swaps={view.swaps()} known={view.is_known()} />
+            if let Some(against) = view.against_exact() { <p class="exact">{ comparison_text(against, lang) }</p> }
         </section>
     }
 }

@@ -1,4 +1,4 @@
-//! The settings panel: program B, the list length, number of trials, seed and generator.
+//! The slider for n, and what opens on request: the other settings, the shuffle to compare with, and the exports.
 
 use balance::generator::Kind;
 use balance::{MAX_N, MIN_N};
@@ -6,17 +6,16 @@ use shell::Page;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::board::missed_bias;
 use super::editor::Editor;
-use super::export::{Export, RunResults, Source};
+use super::export::{CopyLink, Export, RunResults, Source};
 use super::findings::Offer;
 use super::names;
-use super::seed_picker::SeedPicker;
 use super::settings::{MAX_K, MAX_SEED, MAX_TRIALS, Settings};
 use super::state::Pane;
 use super::view::Views;
 use crate::lab::slider::Slider;
 use crate::page::lesson_path;
+use crate::strings::Lang;
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -33,8 +32,6 @@ pub(crate) struct PanelProps {
     pub change: Callback<Settings>,
     /// Starts a run.
     pub start: Callback<()>,
-    /// Starts a run with the given seed.
-    pub start_seed: Callback<u64>,
     /// Runs a side with another part of its text selected.
     pub accept: Callback<(usize, Offer)>,
 }
@@ -72,7 +69,27 @@ static TRIALS: [u64; 19] = [
     1_000_000_000,
 ];
 
-/// All settings but program A.
+pub(super) fn length_slider(settings: &Settings, change: &Callback<Settings>, lang: Lang) -> Html {
+    let before = settings.clone();
+    html! {
+        <Slider {lang} id="n" label={lang.say("Elements, n", "元素个数 n")} value={settings.n as u64} min={MIN_N as u64} max={MAX_N as u64} stops={&LENGTHS[..]}
+            change={change.reform(move |n| before.with_n(n as usize))} />
+    }
+}
+
+/// The fold's title, which names the hidden settings that can change a verdict.
+fn title(settings: &Settings, lang: Lang) -> String {
+    let mut parts = vec![lang.say("Settings", "设置").to_owned()];
+    if settings.k as usize != settings.n {
+        parts.push(format!("k = {}", settings.k));
+    }
+    if settings.generator != Settings::default().generator {
+        parts.push(names::generator(settings.generator, lang).to_string());
+    }
+    parts.join(" · ")
+}
+
+/// All settings but program A and n.
 #[component]
 pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps {
@@ -83,7 +100,6 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
         views,
         change,
         start,
-        start_seed,
         accept,
     } = props;
     let lang = page.lang;
@@ -103,28 +119,29 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
             });
         })
     };
-    let verdicts = [panes[0].verdicts.clone(), panes[1].verdicts.clone()];
     html! {
         <section class="settings" id="settings" aria-label={lang.say("Settings", "设置")}>
-            <p class="to-results narrow-only no-print"><a class="btn text small" href="#results">{ lang.say("Back to the results", "回到结果") }</a></p>
-            <h2>{ lang.say("Settings", "设置") }</h2>
-            <Slider {lang} id="n" label={lang.say("Elements, n", "元素个数 n")} value={settings.n as u64} min={MIN_N as u64} max={MAX_N as u64} stops={&LENGTHS[..]}
-                change={with(|settings, n| settings.with_n(n as usize))} />
-            <Slider {lang} id="k" label={lang.say("Swaps, k", "交换次数 k")} value={u64::from(settings.k)} min={0} max={u64::from(MAX_K)} stops={&SWAPS[..]}
-                change={with(|settings, k| Settings { k: k as u32, ..settings.clone() })} />
-            <Slider {lang} id="trials" label={lang.say("Trials", "试验次数")} value={settings.trials} min={1} max={MAX_TRIALS} stops={&TRIALS[..]}
-                value_text={charts::count(settings.trials, lang)} change={with(|settings, trials| Settings { trials, ..settings.clone() })} />
-            <Slider {lang} id="seed" label={lang.say("Seed", "种子")} value={settings.seed} min={0} max={MAX_SEED} reach={127}
-                change={with(|settings, seed| Settings { seed, ..settings.clone() })} />
-            <label class="choice"><span>{ lang.say("Generator", "随机数生成器") }</span>
-                <select onchange={generator}>
-                    { for Kind::ALL.into_iter().map(|kind| html! { <option value={kind.name()} selected={kind == settings.generator}>{ names::generator(kind, lang) }</option> }) }
-                </select>
-            </label>
-            <Editor {lang} settings={settings.clone()} side={1} theirs={theirs[1]} mistake={panes[1].mistake.clone()} judged={views.sides[1].findings().lines} accept={accept.clone()} change={change.clone()} start={start.clone()} />
-            <SeedPicker {lang} seed={settings.seed} {verdicts} warning={missed_bias(views, lang)} change={with(|settings, seed| Settings { seed, ..settings.clone() })} start={start_seed.clone()} />
-            <Export {lang} source={Source::Run(RunResults { views: views.clone(), settings: settings.without_texts(), theirs: *theirs }.into())} />
-            <p class="why"><a href={page.link(&lesson_path("fair-shuffle"))}>{ lang.say("Related lesson", "相关课程") }</a></p>
+            <details class="on-request more-settings needs-script">
+                <summary>{ title(settings, lang) }</summary>
+                <Slider {lang} id="k" label={lang.say("Swaps, k", "交换次数 k")} value={u64::from(settings.k)} min={0} max={u64::from(MAX_K)} stops={&SWAPS[..]}
+                    change={with(|settings, k| Settings { k: k as u32, ..settings.clone() })} />
+                <Slider {lang} id="trials" label={lang.say("Trials", "试验次数")} value={settings.trials} min={1} max={MAX_TRIALS} stops={&TRIALS[..]}
+                    value_text={charts::count(settings.trials, lang)} change={with(|settings, trials| Settings { trials, ..settings.clone() })} />
+                <Slider {lang} id="seed" label={lang.say("Seed", "种子")} value={settings.seed} min={0} max={MAX_SEED} reach={127}
+                    change={with(|settings, seed| Settings { seed, ..settings.clone() })} />
+                <label class="choice"><span>{ lang.say("Generator", "随机数生成器") }</span>
+                    <select onchange={generator}>
+                        { for Kind::ALL.into_iter().map(|kind| html! { <option value={kind.name()} selected={kind == settings.generator}>{ names::generator(kind, lang) }</option> }) }
+                    </select>
+                </label>
+                <Editor {lang} settings={settings.clone()} side={1} theirs={theirs[1]} mistake={panes[1].mistake.clone()} judged={views.sides[1].findings().lines} offers_fix=true accept={accept.clone()} change={change.clone()} start={start.clone()} />
+            </details>
+            <details class="on-request more-exports needs-script">
+                <summary>{ lang.say("Export a chart", "导出图表") }</summary>
+                <Export {lang} source={Source::Run(RunResults { views: views.clone(), settings: settings.without_texts(), theirs: *theirs }.into())} />
+            </details>
+            <p class="exports needs-script"><CopyLink {lang} hash={settings.to_hash()} /></p>
+            <p class="why">{ lang.say("The lesson: ", "相关课程：") }<a href={page.link(&lesson_path("fair-shuffle"))}>{ lang.say("why some shuffles are unfair", "为什么有些洗牌不公平") }</a></p>
         </section>
     }
 }

@@ -1,47 +1,12 @@
-//! The sticky progress bar: completion, rate, remaining time and the start/stop button.
+//! The button that starts and stops the trials, their bar, and the words about them.
 
 use gloo::timers::callback::Timeout;
 use shuffle_world::script::ScriptError;
 use shuffle_world::trials::Inconclusive;
 use yew::prelude::*;
 
-use super::state::{LabState, Phase};
+use super::state::{LabState, Phase, Preview};
 use crate::strings::{Lang, times};
-
-/// Properties of [`ProgressBar`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct ProgressBarProps {
-    /// The language.
-    pub lang: Lang,
-    /// The trials that both sides have completed, ignoring a failed side.
-    pub done: u64,
-    /// The trials that each side has completed; `None` for a failed side.
-    pub counted: [Option<u64>; 2],
-    /// The error in each side's program.
-    pub errors: [Option<ScriptError>; 2],
-    /// The number of trials requested per side.
-    pub trials: u64,
-    /// For A and B, the number of trials after which the verdict was clear.
-    pub enough: [Option<u64>; 2],
-    /// Why a program's trials continue.
-    pub open: Option<Inconclusive>,
-    /// Whether the page shows the preview of a link.
-    pub look: bool,
-    /// Whether that preview is still running.
-    pub is_looking: bool,
-    /// Trials per second, and the remaining milliseconds.
-    pub pace: Option<(f64, f64)>,
-    /// The status of the run.
-    pub doing: RunStatus,
-    /// Whether there are earlier results to restore.
-    pub earlier: bool,
-    /// Starts a run.
-    pub start: Callback<()>,
-    /// Stops the run.
-    pub stop: Callback<()>,
-    /// Restores the previous results.
-    pub back: Callback<()>,
-}
 
 /// The status of the laboratory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,8 +17,6 @@ pub(crate) enum RunStatus {
     Beginning,
     /// Trials are running.
     Counting,
-    /// The trials are complete; other seeds are being tested.
-    Seeds,
     /// The run is complete.
     Done,
     /// The run was stopped.
@@ -73,11 +36,9 @@ impl RunStatus {
                 0 => RunStatus::Beginning,
                 _ => RunStatus::Counting,
             }
-        } else if any(Phase::Seeds) {
-            RunStatus::Seeds
         } else if any(Phase::Stopped) {
             RunStatus::Stopped
-        } else if any(Phase::Over) {
+        } else if any(Phase::Counted) || any(Phase::Over) {
             RunStatus::Done
         } else if any(Phase::Failed) {
             RunStatus::Failed
@@ -87,105 +48,86 @@ impl RunStatus {
     }
 }
 
-/// The progress bar.
+/// Whether trials are running, or the preview of a link is.
+pub(super) fn can_stop(lab: &LabState) -> bool {
+    lab.is_counting() || lab.look.as_ref().is_some_and(Preview::is_busy)
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RunButtonProps {
+    pub lang: Lang,
+    pub is_running: bool,
+    /// Whether the last run ended as soon as its verdict was clear.
+    pub ended_early: bool,
+    pub start: Callback<()>,
+    pub stop: Callback<()>,
+}
+
 #[component]
-pub(crate) fn ProgressBar(props: &ProgressBarProps) -> Html {
-    let ProgressBarProps {
-        lang,
-        done,
-        counted,
-        errors,
-        trials,
-        enough,
-        open,
-        look,
-        is_looking,
-        pace,
-        doing,
-        earlier,
-        start,
-        stop,
-        back,
-    } = props;
-    let (lang, done, trials, doing) = (*lang, *done, *trials, *doing);
-    let count = |value| charts::count(value, lang);
-    let share = done as f64 / trials.max(1) as f64;
-    let percent = percent(done, trials);
-    let press = |callback: &Callback<()>| {
-        let callback = callback.clone();
-        Callback::from(move |_: MouseEvent| callback.emit(()))
+pub(super) fn RunButton(props: &RunButtonProps) -> Html {
+    let (lang, is_running) = (props.lang, props.is_running);
+    let resting = use_cooldown(is_running);
+    let (words, action) = match (is_running, props.ended_early) {
+        (true, _) => (lang.say("Stop", "停止"), props.stop.clone()),
+        (false, true) => (lang.say("Run all", "跑满试验"), props.start.clone()),
+        (false, false) => (lang.say("Run", "运行"), props.start.clone()),
     };
-    let stoppable = matches!(doing, RunStatus::Beginning | RunStatus::Counting);
-    let resting = use_cooldown(stoppable);
-    let start = match resting {
-        true => Callback::noop(),
-        false => press(start),
+    // The second click of a double click on Run would stop it.
+    let onclick = move |event: MouseEvent| {
+        if !resting && event.detail() < 2 {
+            action.emit(());
+        }
     };
     html! {
-        <div class="prog">
-            <div class="row">
-                <div class="told">
-                    if doing == RunStatus::Nothing && *look {
-                        <span>{ lang.say("A short run of this link, in your browser.", "在你的浏览器里简短地运行了这个链接。") }</span>
-                    } else if doing == RunStatus::Nothing {
-                        <span>{ lang.say("No trials yet.", "还没有运行试验。") }</span>
-                    } else {
-                        { for (0..2).filter(|&side| counted[side].is_none()).map(|side| failure(side, errors[side].as_ref(), lang)) }
-                        if let Some(alone) = remaining_side(*counted) { <b>{ lang.say(format!("{alone}:"), format!("{alone}：")) }</b> }
-                        if counted.iter().any(Option::is_some) {
-                            <span class="big">{ format!("{percent}%") }</span>
-                        }
-                        if let Some(words) = status_text(doing, lang) { <span class="state">{ words }</span> }
-                        if let (RunStatus::Counting, Some((_, left))) = (doing, pace) {
-                            <span class="left">{ lang.say(
-                                html! { <><b>{ duration(*left, lang) }</b>{ " left" }</> },
-                                html! { <>{ "还需 " }<b>{ duration(*left, lang) }</b></> },
-                            ) }</span>
-                        }
-                        if let (RunStatus::Counting, Some(open)) = (doing, open) { <span class="open">{ undecided_text(*open, lang) }</span> }
-                        if let Some(words) = early_verdict_text(*enough, lang) { <span class="of">{ words }</span> }
-                        else if counted.iter().any(Option::is_some) {
-                            <span class="of">{ trials_text(*counted, trials, lang) }</span>
-                        }
-                        if let Some((rate, _)) = pace {
-                            <span class="rate">{ lang.say(
-                                html! { <><b>{ count(*rate as u64) }</b>{ " trials/s" }</> },
-                                html! { <>{ "每秒 " }<b>{ times(&count(*rate as u64)) }</b></> },
-                            ) }</span>
-                        }
-                    }
-                </div>
-                <a class="btn text small narrow-only" href="#settings">{ lang.say("Settings", "设置") }</a>
-                if *is_looking {
-                    <button class="btn text small back" type="button" onclick={press(stop)}>{ lang.say("Stop", "停止") }</button>
-                } else if *earlier && !stoppable {
-                    <button class="btn text small back" type="button" onclick={press(back)}>{ lang.say("Back to the last run", "回到上一次运行") }</button>
-                }
-                if stoppable {
-                    <button class="btn act-run" type="button" onclick={press(stop)}>{ lang.say("Stop and keep results", "停止，保留结果") }</button>
-                } else {
-                    <button class="btn solid act-run needs-script" type="button" onclick={start} aria-disabled={resting.then_some("true")}>{ lang.say(
-                        match enough {
-                            [None, None] => format!("Run {} trials", count(trials)),
-                            _ => format!("Run all {} trials", count(trials)),
-                        },
-                        match enough {
-                            [None, None] => format!("运行 {}试验", times(&count(trials))),
-                            _ => format!("跑满 {}试验", times(&count(trials))),
-                        },
-                    ) }</button>
-                }
-            </div>
-            <div class="bar" role="progressbar" aria-label={lang.say("Trials done", "已完成的试验")} aria-valuemin="0" aria-valuemax="100" aria-valuenow={percent.to_string()}>
-                <svg width="100%" height="7" aria-hidden="true" focusable="false">
-                    <path class="way" d="M0 1H4000M0 6H4000" />
-                    <svg width={format!("{:.2}%", share * 100.0)} height="7">
-                        <path class="gone" d="M0 1H4000M0 6H4000" />
-                    </svg>
-                    if share > 0.0 && share < 1.0 { <rect class="head" x={format!("{:.2}%", share * 100.0)} y="0" width="2" height="7" /> }
-                </svg>
-            </div>
-        </div>
+        <button class={classes!("btn", "act-run", "needs-script", (!is_running).then_some("solid"))} type="button" {onclick} aria-disabled={resting.then_some("true")}>{ words }</button>
+    }
+}
+
+pub(super) fn bar(lab: &LabState, lang: Lang) -> Html {
+    let percent = percent(lab.done(), lab.settings.trials).to_string();
+    html! {
+        <progress class={classes!("trials-done", (!lab.is_counting()).then_some("is-idle"))} max="100" value={percent} aria-label={lang.say("Trials done", "已完成的试验")} />
+    }
+}
+
+/// How far the trials are. `pace` has their number per second, and the milliseconds that are left. `open` says why a program's go on.
+pub(super) fn status(
+    lab: &LabState,
+    pace: Option<(f64, f64)>,
+    open: Option<Inconclusive>,
+    shows_b: bool,
+    back: &Callback<()>,
+    lang: Lang,
+) -> Html {
+    let (doing, mut counted, mut enough) = (RunStatus::of(lab), lab.counted(), lab.enough());
+    let has_b_failed = counted[1].is_none();
+    if !shows_b {
+        (counted[1], enough[1]) = (None, None);
+    }
+    let has_trials = doing != RunStatus::Nothing && counted.iter().any(Option::is_some);
+    let trials = early_verdict_text(enough, shows_b, lang)
+        .unwrap_or_else(|| trials_text(counted, lab.settings.trials, lang));
+    html! {
+        <p class="trials-status">
+            if doing == RunStatus::Nothing && lab.look.is_some() {
+                <span>{ lang.say("A short run of this link, in your browser.", "在你的浏览器里简短地运行了这个链接。") }</span>
+            }
+            if has_b_failed { { failure_of_b(lab.panes[1].mistake.as_ref(), lang) } }
+            if let Some(words) = status_text(doing, lang) { <b class="state">{ words }</b> }
+            if let Some(alone) = remaining_side(counted).filter(|_| shows_b) { <b>{ lang.say(format!("{alone}:"), format!("{alone}：")) }</b> }
+            if has_trials { <span class="of">{ trials }</span> }
+            if let (RunStatus::Counting, Some((rate, left))) = (doing, pace) {
+                <span class="left">{ lang.say(format!("{} left", duration(left, lang)), format!("还需 {}", duration(left, lang))) }</span>
+                <span class="rate">{ lang.say(
+                    format!("{} trials/s", charts::count(rate as u64, lang)),
+                    format!("每秒 {}", times(&charts::count(rate as u64, lang))),
+                ) }</span>
+            }
+            if let (RunStatus::Counting, Some(open)) = (doing, open) { <span>{ undecided_text(open, lang) }</span> }
+            if !lab.earlier.is_empty() && !can_stop(lab) {
+                <button class="btn text small" type="button" onclick={back.reform(|_| ())}>{ lang.say("Back to the last run", "回到上一次运行") }</button>
+            }
+        </p>
     }
 }
 
@@ -216,18 +158,17 @@ pub(crate) fn percent(done: u64, trials: u64) -> u64 {
     (u128::from(done) * 100 / u128::from(trials.max(1))) as u64
 }
 
-/// Reports that a side failed. For an error in its program, gives the line and message and links to the editor.
-fn failure(side: usize, error: Option<&ScriptError>, lang: Lang) -> Html {
-    let letter = ["A", "B"][side];
+/// B's editor is among the settings, so its error is repeated here, with a link.
+fn failure_of_b(error: Option<&ScriptError>, lang: Lang) -> Html {
     match error {
         Some(ScriptError { line, en, zh, .. }) => html! {
-            <a class="failed" href={format!("#said-{letter}")}>{ lang.say(
-                format!("{letter} failed in line {line}: {en}"),
-                format!("{letter} 第 {line} 行出错：{zh}"),
+            <a class="failed" href="#said-B">{ lang.say(
+                format!("B failed in line {line}: {en}"),
+                format!("B 第 {line} 行出错：{zh}"),
             ) }</a>
         },
         None => html! {
-            <span class="failed">{ lang.say(format!("{letter} failed"), format!("{letter} 出错")) }</span>
+            <span class="failed">{ lang.say("B failed", "B 出错") }</span>
         },
     }
 }
@@ -265,22 +206,27 @@ fn trials_text(counted: [Option<u64>; 2], trials: u64, lang: Lang) -> String {
 }
 
 /// The note that a verdict was clear before all trials had run.
-fn early_verdict_text(enough: [Option<u64>; 2], lang: Lang) -> Option<String> {
+fn early_verdict_text(enough: [Option<u64>; 2], shows_b: bool, lang: Lang) -> Option<String> {
     let clear = |letter: &str, trials: u64| {
         if trials == 0 {
             return lesson::say!(
                 lang,
                 "{letter} was run with its own data",
-                "{letter} 已用自带的数据运行"
+                "{letter}已用自带的数据运行"
             );
         }
         let trials = charts::count(trials, lang);
         lang.say(
             format!("{letter} has its verdict after {trials} trials"),
-            format!("{letter} 试了 {}，已有结论", times(&trials)),
+            format!("{letter}试了 {}，已有结论", times(&trials)),
         )
     };
-    let value_text: Vec<String> = ["A", "B"]
+    let first = if shows_b {
+        lang.say("A", "A ")
+    } else {
+        lang.say("the shuffle", "这个洗牌")
+    };
+    let value_text: Vec<String> = [first, lang.say("B", "B ")]
         .into_iter()
         .zip(enough)
         .filter_map(|(letter, trials)| Some(clear(letter, trials?)))
@@ -312,7 +258,6 @@ fn status_text(doing: RunStatus, lang: Lang) -> Option<&'static str> {
         // Failures are reported separately.
         RunStatus::Nothing | RunStatus::Counting | RunStatus::Failed => None,
         RunStatus::Beginning => Some(lang.say("starting", "正在开始")),
-        RunStatus::Seeds => Some(lang.say("done; now other seeds", "已完成；再试其他种子")),
         RunStatus::Done => Some(lang.say("done", "已完成")),
         RunStatus::Stopped => Some(lang.say("stopped, results kept", "已停止，结果已保留")),
     }

@@ -135,16 +135,6 @@ impl Settings {
         alike == *other
     }
 
-    /// Whether they differ only in the seed and in settings that do not affect the run.
-    #[must_use]
-    pub fn same_but_for_seed(&self, other: &Settings) -> bool {
-        Settings {
-            seed: other.seed,
-            ..self.clone()
-        }
-        .same_run(other)
-    }
-
     /// Formats the settings as a URL hash, without the `#`.
     #[must_use]
     pub fn to_hash(&self) -> String {
@@ -388,10 +378,6 @@ mod tests {
         };
         assert!(settings.same_run(&other));
         assert!(!settings.same_run(&Settings {
-            seed: 1,
-            ..settings.clone()
-        }));
-        assert!(settings.same_but_for_seed(&Settings {
             seed: 1,
             ..settings.clone()
         }));

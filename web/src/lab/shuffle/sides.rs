@@ -51,15 +51,15 @@ pub(super) fn title(lang: Lang, side: Side, show: &Callback<Side>) -> Html {
     let (lead, label, other) = match side {
         Side::Editor => (
             lang.say(
-                "Is your shuffle fair? Edit this one, or paste Go or JavaScript. For counts, a log or any program’s output: ",
-                "你的洗牌公平吗？修改下面的程序，或粘贴 Go、JavaScript 代码。如果是次数、日志或任何程序的输出：",
+                "Choose a shuffle, or paste one in Go or JavaScript.",
+                "选择一种洗牌，或者粘贴 Go、JavaScript 代码。",
             ),
             lang.say("Is my load even?", "我的负载均匀吗？"),
             Side::Table,
         ),
         Side::Table => (
             lang.say(
-                "Is your load even? Enter each server’s count, or bring a log or what your shuffle prints. Nothing leaves your browser. ",
+                "Is your load even? Enter each server’s count, or bring a log or what your shuffle prints. Nothing leaves your browser.",
                 "你的负载均匀吗？输入每台服务器的次数，或者把日志、洗牌的输出拿到这里。内容不会离开你的浏览器。",
             ),
             lang.say("Back to the editor", "回到编辑框"),
@@ -69,10 +69,11 @@ pub(super) fn title(lang: Lang, side: Side, show: &Callback<Side>) -> Html {
     html! {
         <div class="lab-title">
             <h1>{ lang.say("Shuffle laboratory", "洗牌实验室") }</h1>
-            <p class="lead">{ lead }<button class="other-side no-print" type="button" onclick={show.reform(move |_| other)}>{ label }</button></p>
+            <button class="other-side no-print" type="button" onclick={show.reform(move |_| other)}>{ label }</button>
+            <p class="lead">{ lead }</p>
             <p class="lead script-less">{ lang.say(
-                "Experiments need JavaScript. The charts show exact probabilities.",
-                "做实验需要 JavaScript。现在看到的是精确的数学结果。",
+                "Experiments need JavaScript. The heat map shows exact probabilities.",
+                "做实验需要 JavaScript。热力图显示的是精确概率。",
             ) }</p>
         </div>
     }

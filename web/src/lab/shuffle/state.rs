@@ -141,7 +141,7 @@ impl LabState {
         panes
     }
 
-    /// Whether trials are still running. The seed tests that follow run in the background and do not count.
+    /// Whether trials are still running.
     #[must_use]
     pub fn is_counting(&self) -> bool {
         let counts = |pane: &Pane| matches!(pane.phase, Phase::Begun | Phase::Counting);
@@ -247,14 +247,7 @@ impl LabState {
             return;
         }
         self.earlier.extend(self.results());
-        let keep = settings.same_but_for_seed(&self.settings);
-        for pane in &mut self.panes {
-            let verdicts = pane.verdicts.take().filter(|_| keep);
-            *pane = Pane {
-                verdicts,
-                ..Pane::default()
-            };
-        }
+        self.panes = Default::default();
         self.settings = settings;
         self.run = 0;
         self.look = None;
@@ -312,7 +305,6 @@ impl Reducible for LabState {
                         phase: Phase::Begun,
                         // The choices beside the verdict stay while the same program runs again.
                         findings: judged.findings,
-                        verdicts: pane.verdicts.take(),
                         ..Pane::default()
                     };
                 }

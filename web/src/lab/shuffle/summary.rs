@@ -1,6 +1,6 @@
-//! The first screen's results: for A and B, the verdict and a chart of which element comes first.
+//! The first screen's results: the verdict, and a chart of which element comes first, beside a fair shuffle's.
 //!
-//! The chart uses the shapes of the lessons' panels. Its bars are exact before a run, and follow the counts during one.
+//! The chart uses the shapes of the lessons' panels. Its bars are empty before a run, and follow the counts during one.
 //! If the judge has found a bias that those bars may not show, its pattern takes their place. So do the shares
 //! of code that was run with its own data.
 
@@ -20,22 +20,22 @@ use crate::components::{Icon, icon, with_code};
 use crate::lab::picture::{Picture, RenderedChart};
 use crate::strings::{Lang, in_lines};
 
-const SIZE: Point = (350.0, 252.0);
+const SIZE: Point = (350.0, 234.0);
 /// The line on which the bars stand, and the height of the tallest.
-const GROUND_Y: f64 = 214.0;
+const GROUND_Y: f64 = 196.0;
 const TALLEST: f64 = 156.0;
-/// The top of the plot, below its two lines of text.
-const CEILING_Y: f64 = 40.0;
+/// The top of the plot, below its title.
+const CEILING_Y: f64 = 22.0;
 /// The narrowest column that has room for an element's name and its share.
 const ROOMY: f64 = 48.0;
-/// The shares of a column that its bar and its exact mark fill.
-const BAR: f64 = 0.82;
-const MARK: f64 = 0.94;
+/// The share of a column that its bars fill, and the part of that which a fair shuffle's bar takes.
+const BAR: f64 = 0.84;
+const BESIDE: f64 = 0.36;
+/// A band of chance that is thinner than this is not drawn.
+const BAND_HEIGHT_MIN: f64 = 3.0;
 /// More bars than this are merged into paths. Each update restyles every `rect`, as does each frame
 /// of its transition, and hundreds of them block the page.
 const MAX_ANIMATED_BARS: usize = 30;
-/// The height of an exact mark.
-const MARK_HEIGHT: f64 = 3.0;
 /// The space that an element's bare number needs.
 const NUMBER_WIDTH: f64 = 26.0;
 /// Smaller differences are rounding errors of exact probabilities.
@@ -48,6 +48,8 @@ pub(super) struct SummaryProps {
     pub settings: Settings,
     /// Which of the programs came with a link.
     pub theirs: [bool; 2],
+    /// Whether B has a verdict and a chart of its own. Otherwise its bars stand beside those of A.
+    pub shows_b: bool,
     pub views: [View; 2],
     /// The judge's reports.
     pub panes: [Pane; 2],
@@ -61,6 +63,7 @@ pub(super) fn Summary(
         lang,
         settings,
         theirs,
+        shows_b,
         views,
         panes,
         accept,
@@ -86,10 +89,13 @@ pub(super) fn Summary(
             && view.is_known()
             && pattern.is_none()
             && bars[side].outlier().is_none();
+        // A pick or a sample is no shuffle, so it stands alone.
+        let beside = (!shows_b && view.findings().subset_size.is_none()).then_some(&bars[1]);
+        let is_named = *shows_b || !view.findings().name.is_empty();
         html! {
             <section class="side-outcome">
                 <div>
-                    <h2>{ ["A ", "B "][side] }{ with_code(&view.title(settings, side, theirs[side], lang)) }</h2>
+                    <h2 class={(!is_named).then_some("vh")}>if *shows_b { { ["A ", "B "][side] } }{ with_code(&view.title(settings, side, theirs[side], lang)) }</h2>
                     <p class={classes!("headline", tone)}>{ sign }<b>{ verdict.headline(lang) }</b>
                         if let Some(qualifier) = view.qualifier(lang) { <small>{ " " }{ qualifier }</small> }
                     </p>
@@ -103,9 +109,12 @@ pub(super) fn Summary(
                 } else if let Some(pattern) = pattern {
                     <Picture {lang} drawn={RenderedChart::new(&PatternBars(pattern.drawing(lang)), SIZE.0 as u32, lang)} />
                 } else {
-                    <svg class="scene" viewBox={format!("0 0 {} {}", SIZE.0, SIZE.1)} role="img" aria-label={view.first_sentence(lang)}>
-                        { for bars[side].draw(most, lang) }
-                    </svg>
+                    <div class="first-place">
+                        <svg class="scene" viewBox={format!("0 0 {} {}", SIZE.0, SIZE.1)} role="img" aria-label={view.first_sentence(lang)}>
+                            { for bars[side].draw(beside, most, lang) }
+                        </svg>
+                        { bars[side].key(beside, most, lang) }
+                    </div>
                 }
                 <p class="grounds">
                     { with_code(&view.grounds(settings, side, lang)) }
@@ -121,24 +130,30 @@ pub(super) fn Summary(
     let report = |side: usize| match panes[side].ruling.is_empty() {
         true => Html::default(),
         false => html! {
-            <section class="judge-report">
-                <h3>{ lang.say(["The judge’s report on A", "The judge’s report on B"], ["A 的评判报告", "B 的评判报告"])[side] }</h3>
+            <details class="on-request judge-report">
+                <summary>if *shows_b { { ["A ", "B "][side] } }{ lang.say("The judge’s report", "评判报告") }</summary>
                 <pre>{ in_lines(&panes[side].ruling, lang) }</pre>
                 if !views[side].findings().assumptions.is_empty() { <h3>{ lang.say("It assumes", "前提假设") }</h3> }
                 { findings::list("assumed", &views[side].findings().assumptions, lang) }
-            </section>
+            </details>
         },
     };
     html! {
-        <div class="outcomes">
-            { side(0) }{ side(1) }
-            <ul class="marks-key">
-                <li class="fair-share">{ lang.say("fair share: ", "公平值 ") }{ charts::percent(bars[0].fair(), lang) }</li>
-                <li class="exact-value">{ lang.say("exact value, where known", "精确值（已知时）") }</li>
-                <li class="chance-band">{ lang.say("chance: a fair bar ends here 99.9% of the time", "随机波动：公平的柱有 99.9% 落在此范围内") }</li>
-            </ul>
+        <div class={classes!("outcomes", (!shows_b).then_some("alone"))}>
+            { side(0) }if *shows_b { { side(1) } } else { { reference(&views[1], lang) } }
             { report(0) }{ report(1) }
         </div>
+    }
+}
+
+/// What the grey bars show, for those who cannot see them.
+fn reference(view: &View, lang: Lang) -> Html {
+    html! {
+        <p class="vh reference-outcome">
+            { lang.say("For comparison, Fisher–Yates: ", "作为对照，Fisher–Yates：") }
+            <span class={view.verdict().is_good().then_some("is-fair")}>{ view.verdict().headline(lang) }</span>
+            <span role="img" aria-label={view.first_sentence(lang)} />
+        </p>
     }
 }
 
@@ -183,8 +198,27 @@ impl Bars<'_> {
         furthest.filter(|element| gap(element) > self.band())
     }
 
+    fn shows_band(&self, most: f64) -> bool {
+        2.0 * TALLEST * self.band() / most >= BAND_HEIGHT_MIN
+    }
+
+    /// Explains the marks that the chart has.
+    fn key(&self, beside: Option<&Bars>, most: f64, lang: Lang) -> Html {
+        let has_bars = |bars: &Bars| bars.view.is_known();
+        html! {
+            <ul class="marks-key">
+                if beside.is_some_and(has_bars) { <li class="fair-bar">{ lang.say("a fair shuffle", "公平的洗牌") }</li> }
+                <li class="fair-share">{ lang.say("fair share: ", "公平值 ") }{ charts::percent(self.fair(), lang) }</li>
+                if self.shows_band(most) {
+                    <li class="chance-band">{ lang.say("a fair bar ends here 99.9% of the time", "公平的柱有 99.9% 落在此范围内") }</li>
+                }
+                if has_bars(self) { <li class="basis">{ self.view.basis(lang) }</li> }
+            </ul>
+        }
+    }
+
     /// The shapes keep their order and number during a run, so that the style sheet can animate the bars.
-    fn draw(&self, most: f64, lang: Lang) -> Vec<Html> {
+    fn draw(&self, beside: Option<&Bars>, most: f64, lang: Lang) -> Vec<Html> {
         let n = self.shares.len();
         let pitch = SIZE.0 / n as f64;
         let y = |share: f64| (GROUND_Y - TALLEST * share / most).clamp(CEILING_Y, GROUND_Y);
@@ -192,37 +226,25 @@ impl Bars<'_> {
             |class: &str, from: f64, to: f64, y: f64| path(class, through(&[(from, y), (to, y)]));
         let band = (y(self.fair() + self.band()), y(self.fair() - self.band()));
         let outlier = self.outlier().filter(|_| self.view.verdict().is_bad());
-        let exact = self
-            .view
-            .first(None)
-            .exact
-            .filter(|_| self.view.trials() > 0);
-        let (mut bars, mut marks, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+        let beside_width = beside.map_or(0.0, |_| BESIDE * BAR * pitch);
+        let (mut bars, mut fair_bars, mut labels) = (Vec::new(), Vec::new(), Vec::new());
         for (element, &share) in self.shares.iter().enumerate() {
             let x = (element as f64 + 0.5) * pitch;
             let is_outside =
                 self.view.verdict().is_bad() && (share - self.fair()).abs() > self.band();
             let is_excess = is_outside && share > self.fair();
-            let class = if is_outside {
-                "bad solid"
-            } else {
-                "plain solid"
-            };
+            let class = if is_outside { "bad solid" } else { "c1 solid" };
             bars.push(Rectangle {
                 class,
                 corner: (x - BAR * pitch / 2.0, y(share)),
-                size: (BAR * pitch, GROUND_Y - y(share)),
+                size: (BAR * pitch - beside_width, GROUND_Y - y(share)),
             });
-            if let Some(exact) = exact {
-                marks.push(Rectangle {
-                    class: "c2 solid",
-                    corner: (
-                        x - MARK * pitch / 2.0,
-                        y(exact[element]) - MARK_HEIGHT / 2.0,
-                    ),
-                    size: (MARK * pitch, MARK_HEIGHT),
-                });
-            }
+            let fair_top = beside.map(|beside| y(beside.shares[element]));
+            fair_bars.extend(fair_top.map(|top| Rectangle {
+                class: "plain solid faint",
+                corner: (x + BAR * pitch / 2.0 - beside_width, top),
+                size: (beside_width, GROUND_Y - top),
+            }));
             if pitch >= ROOMY {
                 labels.push(node("ink", (x, GROUND_Y + 20.0), 30.0, element.to_string()));
             } else if element.is_multiple_of((NUMBER_WIDTH / pitch).ceil() as usize) {
@@ -233,38 +255,36 @@ impl Bars<'_> {
                 continue;
             }
             let words = charts::percent(share, lang);
-            let top = y(share.max(exact.map_or(0.0, |exact| exact[element])));
-            if is_excess || pitch < ROOMY {
-                labels.push(text(
-                    "bad coloured b halo",
-                    (x.clamp(26.0, SIZE.0 - 26.0), top.min(band.0) - 11.0),
-                    words,
-                ));
-            } else if GROUND_Y - y(share) >= 30.0 {
-                labels.push(text("on small", (x, GROUND_Y - 12.0), words));
+            let top = y(share).min(band.0).min(fair_top.unwrap_or(GROUND_Y));
+            let class = if is_excess || pitch < ROOMY {
+                "bad coloured b halo"
             } else {
-                labels.push(text("small halo", (x, top - 10.0), words));
-            }
+                "small halo"
+            };
+            labels.push(text(
+                class,
+                (x.clamp(24.0, SIZE.0 - 24.0), top - 10.0),
+                words,
+            ));
         }
+        let band_height = if self.shows_band(most) {
+            band.1 - band.0
+        } else {
+            0.0
+        };
         vec![
             text("b start", (0.0, 10.0), self.view.first_title(lang)),
-            text("quiet start", (0.0, 28.0), self.view.basis(lang)),
-            rect(
-                "c1 solid faint",
-                (0.0, band.0),
-                (SIZE.0, band.1 - band.0),
-                0.0,
-            ),
+            rect("c2 solid faint", (0.0, band.0), (SIZE.0, band_height), 0.0),
             group("", shapes_of(&bars)),
             level("plain line thin", 0.0, SIZE.0, GROUND_Y),
-            group("", shapes_of(&marks)),
+            group("", shapes_of(&fair_bars)),
             level("ink line dashed", 0.0, SIZE.0, y(self.fair())),
             group("", labels),
         ]
     }
 }
 
-/// A bar, or an exact mark.
+/// A bar.
 struct Rectangle {
     class: &'static str,
     corner: Point,

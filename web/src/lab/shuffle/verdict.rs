@@ -98,7 +98,7 @@ impl Verdict {
 
     pub(super) fn headline(self, lang: Lang) -> &'static str {
         match self {
-            Verdict::NotRun => lang.say("Not run yet", "尚未运行"),
+            Verdict::NotRun => lang.say("Is it fair? Press Run.", "它公平吗？请按“运行”。"),
             Verdict::Judging => lang.say("Judging", "正在评判"),
             Verdict::Failed => lang.say("No verdict", "没有结论"),
             Verdict::NeedsShares => lang.say("No verdict yet", "暂无结论"),
@@ -120,7 +120,8 @@ impl Verdict {
             (Verdict::Fair | Verdict::Unfair, Some(shuffle)) => {
                 return names::reason(shuffle, settings.n, lang);
             }
-            (Verdict::NotRun, _) => lang.say(
+            (Verdict::NotRun, Some(_)) => return names::sentence(settings, side, false, lang),
+            (Verdict::NotRun, None) => lang.say(
                 "Run the program to judge it and count its trials.",
                 "运行程序，即可评判它并统计试验结果。",
             ),

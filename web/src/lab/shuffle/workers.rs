@@ -9,15 +9,13 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::EventTarget;
 use yew::prelude::*;
 
+use super::optional;
 use super::settings::Settings;
 use super::state::{LabAction, LabState};
-use super::{optional, seed_picker};
 use crate::lab::browser::listen;
 use crate::page::Assets;
 use crate::worker::programs::{self, Client};
-use crate::worker::{
-    Experiment, Request, Response, SeedSweepSettings, ShuffleUnderTest, Update, WorkerHandle,
-};
+use crate::worker::{Experiment, Request, Response, ShuffleUnderTest, Update, WorkerHandle};
 
 /// For each side, whether its worker has the script engine, and the worker's handle.
 pub(crate) type Workers = Rc<RefCell<[Option<(bool, WorkerHandle)>; 2]>>;
@@ -31,7 +29,7 @@ pub(crate) type ActivityFlag = Rc<Cell<bool>>;
 /// How many trials a run does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RunLength {
-    /// The preview of a link: few trials, and no other seeds.
+    /// The preview of a link: few trials.
     Preview,
     /// All trials, but a custom program stops once its verdict is clear.
     UntilClear,
@@ -137,15 +135,7 @@ impl Runner {
 fn experiment(settings: &Settings, side: usize, extent: RunLength) -> Experiment {
     let what = settings.programs[side].clone();
     // Custom programs are a hundred times slower than built-in shuffles.
-    let (few, look) = match what {
-        ShuffleUnderTest::Shuffle(_) => (10_000, PREVIEW_TRIALS[0]),
-        ShuffleUnderTest::Program(_) => (1_000, PREVIEW_TRIALS[1]),
-    };
-    let strip = SeedSweepSettings {
-        first: seed_picker::first_seed(settings.seed),
-        seeds: seed_picker::SEEDS,
-        trials: settings.trials.min(few),
-    };
+    let look = PREVIEW_TRIALS[usize::from(matches!(what, ShuffleUnderTest::Program(_)))];
     Experiment {
         what,
         n: settings.n,
@@ -157,7 +147,6 @@ fn experiment(settings: &Settings, side: usize, extent: RunLength) -> Experiment
             RunLength::UntilClear | RunLength::Full => settings.trials,
         },
         until_clear: extent != RunLength::Full,
-        strip: (extent != RunLength::Preview).then_some(strip),
     }
 }
 

@@ -4,16 +4,12 @@
 //! | --- | --- | --- |
 //! | [`ShuffleJob`] | a trial of a built-in shuffle | [`PartialResult`] |
 //! | `ProgramJob` (with the feature `script`) | a run of the learner's program | [`PartialResult`] |
-//! | [`SeedSweep`] | a trial of either kind | for each of many seeds: biased or not |
 //!
 //! A [`PartialResult`] is flat, a few numbers and lists, so that it is cheap to send from a worker to the page (160 KB
 //! for n = 100, whatever the number of trials).
 
 mod shuffles;
 pub use shuffles::ShuffleJob;
-
-mod seeds;
-pub use seeds::{SeedSweep, Verdicts};
 
 mod proof;
 pub use proof::Proof;

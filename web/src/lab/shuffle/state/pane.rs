@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lesson::Sentence;
 use shuffle_world::script::{Findings, OwnShares, ScriptError};
-use shuffle_world::trials::{PartialResult, Verdicts};
+use shuffle_world::trials::PartialResult;
 
 use crate::lab::shuffle::settings::Settings;
 use crate::worker::Update;
@@ -30,8 +30,6 @@ pub struct Pane {
     pub refused: Option<String>,
     /// Whether its worker stopped responding.
     pub lost: bool,
-    /// Which seeds give a biased run.
-    pub verdicts: Option<Rc<Verdicts>>,
 }
 
 /// The first trial of a learner's program.
@@ -53,8 +51,8 @@ pub enum Phase {
     Begun,
     /// Trials are running.
     Counting,
-    /// The trials are complete; other seeds are being tested.
-    Seeds,
+    /// The trials are complete, and the worker is about to say so.
+    Counted,
     /// The run is complete.
     Over,
     /// Stopped before all trials were counted.
@@ -67,7 +65,7 @@ impl Phase {
     /// Whether the worker is running.
     #[must_use]
     pub fn is_busy(self) -> bool {
-        matches!(self, Phase::Begun | Phase::Counting | Phase::Seeds)
+        matches!(self, Phase::Begun | Phase::Counting | Phase::Counted)
     }
 }
 
@@ -88,7 +86,7 @@ impl Pane {
             return Some(0);
         }
         let trials = self.partial.as_ref()?.trials;
-        let over = matches!(self.phase, Phase::Seeds | Phase::Over);
+        let over = matches!(self.phase, Phase::Counted | Phase::Over);
         (over && trials < settings.trials).then_some(trials)
     }
 
@@ -112,7 +110,7 @@ impl Pane {
                     pane.phase = Phase::Counting;
                 }
                 if pane.phase == Phase::Counting && partial.trials >= total {
-                    pane.phase = Phase::Seeds;
+                    pane.phase = Phase::Counted;
                 }
                 pane.counting = pane
                     .counting
@@ -126,7 +124,6 @@ impl Pane {
             | Update::Luck(_)
             | Update::Storms(_)
             | Update::Recoveries(_) => {}
-            Update::Seeds(verdicts) => pane.verdicts = Some(Rc::new(verdicts)),
             Update::Wrong(error) => {
                 pane.mistake = Some(error);
                 pane.phase = Phase::Failed;
@@ -136,7 +133,7 @@ impl Pane {
                 pane.phase = Phase::Failed;
             }
             Update::Over => match pane.phase {
-                Phase::Seeds => pane.phase = Phase::Over,
+                Phase::Counted => pane.phase = Phase::Over,
                 Phase::Begun if OwnShares::is_report(&pane.ruling) => pane.phase = Phase::Over,
                 Phase::Begun | Phase::Counting => pane.phase = Phase::Stopped,
                 _ => {}
@@ -149,7 +146,7 @@ impl Pane {
         self.phase = match self.phase {
             Phase::Begun if self.partial.is_none() => Phase::Idle,
             Phase::Begun | Phase::Counting => Phase::Stopped,
-            Phase::Seeds => Phase::Over,
+            Phase::Counted => Phase::Over,
             other => other,
         };
     }

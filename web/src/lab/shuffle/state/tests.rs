@@ -3,7 +3,7 @@ use std::rc::Rc;
 use super::*;
 use crate::worker::Update;
 use shuffle_world::script::ScriptError;
-use shuffle_world::trials::{ChiSquaredResult, PartialResult, Verdicts};
+use shuffle_world::trials::{ChiSquaredResult, PartialResult};
 
 fn partial(trials: u64) -> Update {
     let matrix = ChiSquaredResult {
@@ -64,7 +64,6 @@ fn a_run_goes_from_nothing_to_all_counted_to_over() {
         (*lab).clone(),
         [
             response(0, 1, partial(100_000_000), 2_000.0),
-            response(0, 1, Update::Seeds(Verdicts::default()), 2_100.0),
             response(0, 1, Update::Over, 2_200.0),
         ],
     );
@@ -179,39 +178,6 @@ fn looking_at_another_server_changes_nothing_else() {
         })],
     );
     assert_eq!(looked.panes, lab.panes);
-}
-
-#[test]
-fn the_verdicts_of_the_seeds_outlive_a_change_of_the_seed_alone() {
-    let lab = after(
-        LabState::new(),
-        [
-            start(),
-            response(
-                0,
-                1,
-                Update::Seeds(Verdicts {
-                    first: 0,
-                    trials: 9,
-                    biased: vec![true],
-                }),
-                1.0,
-            ),
-        ],
-    );
-    let seed = after(
-        (*lab).clone(),
-        [LabAction::Set(Settings {
-            seed: 3,
-            ..Settings::default()
-        })],
-    );
-    assert!(seed.panes[0].verdicts.is_some());
-    let n = after(
-        (*seed).clone(),
-        [LabAction::Set(Settings::default().with_n(4))],
-    );
-    assert!(n.panes[0].verdicts.is_none());
 }
 
 #[test]

@@ -6,9 +6,11 @@ use stage_kit::shapes::*;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{CEILING_Y, MARK_HEIGHT, SIZE};
+use super::{CEILING_Y, SIZE};
 use crate::strings::{Lang, times};
 
+/// The width of the mark at a stated share.
+const MARK_WIDTH: f64 = 3.0;
 /// The height of an element's row, and of its bar.
 const ROW: f64 = 26.0;
 const BAR_HEIGHT: f64 = 16.0;
@@ -66,10 +68,10 @@ pub(super) fn chart(own: &OwnShares, lang: Lang) -> Html {
         ]);
         shapes.extend(intended.get(at).map(|&meant| {
             let corner = (
-                NAME_WIDTH + length(meant) - MARK_HEIGHT / 2.0,
+                NAME_WIDTH + length(meant) - MARK_WIDTH / 2.0,
                 y - ROW / 2.0 + 2.0,
             );
-            rect("c2 solid", corner, (MARK_HEIGHT, ROW - 4.0), 0.0)
+            rect("c2 solid", corner, (MARK_WIDTH, ROW - 4.0), 0.0)
         }));
     }
     let height = CEILING_Y + ROW * own.names.len() as f64;

@@ -153,8 +153,8 @@ impl View {
                 grounds += &evidence(bias, lang);
                 if bias.is_successive {
                     grounds += lang.say(
-                        " The code keeps state between calls. The detailed charts show only the first call of each process, so they miss this.",
-                        "代码在两次调用之间保留了状态。下方详情里的图表只统计每个进程的第一次调用，所以看不出这个问题。",
+                        " The code keeps state between calls. The charts show only the first call of each process, so they miss this.",
+                        "代码在两次调用之间保留了状态。图表只统计每个进程的第一次调用，所以看不出这个问题。",
                     );
                 }
             }
@@ -261,10 +261,10 @@ impl View {
             Bias::of(self.n, &counts, self.trials)
         };
         match (self.verdict, &self.exact) {
-            (Verdict::Unfair, Some(exact)) => Some(match &exact.orders {
-                Some(orders) => Extent::Orders(Bias::of(self.n, orders, 0)),
-                None => Extent::Positions(Bias::of(self.n, exact.matrix.cells(), 0)),
-            }),
+            // Whole orders can be counted only for short lists, and the headline must have one measure for every n.
+            (Verdict::Unfair, Some(exact)) => {
+                Some(Extent::Positions(Bias::of(self.n, exact.matrix.cells(), 0)))
+            }
             (Verdict::Unfair, None) => self.findings.bias.map(Extent::Orders),
             // The ratio of an even matrix would measure only chance.
             (verdict, _) if verdict.is_bad() && !self.matrix_misses_bias() => {

@@ -20,7 +20,6 @@ mod ranges;
 mod reply;
 mod reservoir;
 mod sandbox;
-mod seed_sweeps;
 mod shuffle;
 mod shuffle_trials;
 mod slices;
