@@ -14,7 +14,7 @@ const COLUMN: i32 = 40;
 /// The room for operations that began before the window.
 const LEFT: i32 = 30;
 /// The most room for a lane's name.
-const NAME_MAX: i32 = 112;
+const NAME_MAX: i32 = 144;
 const LANE: i32 = 56;
 const BAR: i32 = 24;
 /// The width of a character of a label.

@@ -36,7 +36,7 @@ pub(super) fn of(view: View) -> Verdict {
     } else if !rests_on_path(view) {
         return without_path(view);
     } else {
-        return on_path(view, &top);
+        return of_loop(view, &top).unwrap_or_else(|| on_path(view, &top));
     };
     Verdict {
         sentence,
@@ -47,6 +47,30 @@ pub(super) fn of(view: View) -> Verdict {
 /// Whether the critical path covers enough of the trace to say where its time went.
 pub(super) fn rests_on_path(view: View) -> bool {
     view.analysis.coverage_permille() >= 500
+}
+
+/// Calls such as `SELECT item 1` to `8` have different names, and may together take more than the `top` operation.
+fn of_loop(view: View, top: &Operation) -> Option<Verdict> {
+    let path = &view.analysis.path;
+    let time_ns = |spans: &[usize]| spans.iter().map(|&it| path.time_ns[it]).sum::<i64>();
+    let loops = view.analysis.repeats.iter().map(|it| &it.spans);
+    let calls = loops.max_by_key(|it| time_ns(it));
+    let calls = calls.filter(|it| time_ns(it) > top.critical_ns)?;
+    let (label, count) = (view.label(calls[0]), text::number(calls.len()));
+    let (time, whole, share) = (
+        text::duration(time_ns(calls)),
+        text::duration(path.duration_ns()),
+        text::percent(time_ns(calls), path.duration_ns()),
+    );
+    let sentence = say!(
+        view.lang,
+        "Of the request's {whole}, the largest part, {time} ({share}), went to {count} calls such as “{label}”.",
+        "请求耗时 {whole}，其中最大的一块是“{label}”这类的 {count} 次调用，占 {time}（{share}）。"
+    );
+    Some(Verdict {
+        sentence,
+        operation: Some(label),
+    })
 }
 
 /// `top` has the most time on the critical path.

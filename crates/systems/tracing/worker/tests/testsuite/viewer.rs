@@ -189,3 +189,19 @@ fn a_late_consumer_is_not_clock_skew_and_the_verdict_names_the_gap() {
         "The root span takes only 10 ms of this trace's 100 ms; of all operations, “mail: read” has the most self time: 80 ms."
     );
 }
+
+#[test]
+fn calls_that_differ_only_in_their_digits_are_one_part_of_the_verdict() {
+    let span = |id: u32, name: &str, start_ms: u32, ms: u32| {
+        let parent = if id == 1 { "" } else { r#""parentId":"1","# };
+        format!(
+            r#"{{"traceId":"a","id":"{id}",{parent}"name":"{name}","timestamp":{start_ms}000,"duration":{ms}000,"localEndpoint":{{"serviceName":"shop"}}}}"#
+        )
+    };
+    let mut spans = vec![span(1, "GET /cart", 1, 100), span(2, "render", 61, 35)];
+    spans.extend((1..=8).map(|item| span(2 + item, &format!("SELECT item {item}"), 6 * item, 6)));
+    let (read, file) = (Request::Read(Lang::En, Slot::First), spans.concat());
+    let verdict = find!(Overview, ask(&mut Viewer::default(), read, &file)).verdict;
+    let blamed = "48 ms (48%), went to 8 calls such as “shop: SELECT item 1”.";
+    assert!(verdict.contains(blamed), "{verdict}");
+}

@@ -30,6 +30,7 @@ mod watcher;
 
 const KEYS_MAX: usize = 4;
 const COLUMNS_MAX: i64 = 10;
+const GAME_COLUMNS_MAX: i64 = 13;
 /// The empty store's revision gets no column, or a drag to it would move the others.
 const FIRST_WRITE: i64 = 2;
 
@@ -59,7 +60,11 @@ impl<'a> Grid<'a> {
         let at = request.map_or(now, |it| read_revision(it, now)).min(now);
         let goal = rollback::goal(frame);
         // A game keeps its scale from move to move, and its last column has the delete buttons.
-        let shown = COLUMNS_MAX - i64::from(goal.is_some());
+        // Its columns narrow when the first writes, which you may need, would leave the picture.
+        let most = goal.map_or(COLUMNS_MAX, |_| {
+            (now - FIRST_WRITE + 2).clamp(COLUMNS_MAX, GAME_COLUMNS_MAX)
+        });
+        let shown = most - i64::from(goal.is_some());
         let first = (now - shown + 1).min(at).max(FIRST_WRITE);
         let last = now.min(first + shown - 1);
         let fits = |columns: &i64| goal.is_none() && last - first < *columns;
@@ -76,7 +81,7 @@ impl<'a> Grid<'a> {
             goal,
             left,
             right,
-            column: (right - left) / columns.unwrap_or(COLUMNS_MAX) as f64,
+            column: (right - left) / columns.unwrap_or(most) as f64,
             axis,
             top,
             bottom,
@@ -197,7 +202,11 @@ fn picture(frame: &Frame, foot: Foot) -> Picture {
         shapes.extend(lifetimes(frame, &grid, lane));
     }
     shapes.extend(axis(frame, &grid, request.as_ref(), foot));
-    shapes.extend(grips::rail(frame, &grid));
+    // A compaction can only lose the game.
+    let may_compact = grid.goal.is_none();
+    if may_compact {
+        shapes.extend(grips::rail(frame, &grid));
+    }
 
     for lane in 0..grid.keys.len() {
         let is_asked =
@@ -229,7 +238,7 @@ fn picture(frame: &Frame, foot: Foot) -> Picture {
         .running("read", listings::read(frame))
         .running("keep", listings::keep(frame, &shown))
         .handle(Some(grips::read_line(frame, &grid, request.as_ref())))
-        .handle(Some(grips::border(frame, &grid)))
+        .handle(may_compact.then(|| grips::border(frame, &grid)))
 }
 
 fn totals(frame: &Frame, grid: &Grid) -> Html {

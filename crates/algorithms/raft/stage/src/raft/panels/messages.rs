@@ -142,7 +142,14 @@ impl Traffic<'_> {
         let is_crowded = way.corners.is_some() && message.kind == MessageKind::Vote;
         let x = if is_crowded { -8.0 } else { 0.0 };
         let mut shapes = symbol(message, context.pick(13.0, 9.0));
-        if let Some(words) = words.filter(|_| has_room && first == Some(message)) {
+        // While responses return, the name of a request on its way out would seem to be theirs.
+        let has_response = |other: &&Message| {
+            other.kind.is_response() && (other.from, other.to) == (message.to, message.from)
+        };
+        let is_clear = message.kind.is_response()
+            || way.corners.is_some()
+            || !self.waiting.iter().any(has_response);
+        if let Some(words) = words.filter(|_| has_room && is_clear && first == Some(message)) {
             shapes.push(text("small halo", (x, y), words));
         }
         shapes

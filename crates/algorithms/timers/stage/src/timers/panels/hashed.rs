@@ -5,7 +5,7 @@ use lesson::say;
 use stage_kit::shapes::{
     Point, arc, arrow, disc, group, headline, keyed, path, polar, text, through,
 };
-use stage_kit::{Handle, Picture, TARGET_MIN, refusal_caption};
+use stage_kit::{Handle, Picture, TARGET_MIN, legend, refusal_caption};
 use timers::TimerEntry;
 use timers_world::timers::{Command, Event};
 use yew::Html;
@@ -80,6 +80,7 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
         shapes.extend(trail(frame, &dial));
     }
     shapes.extend(hand(frame, &dial));
+    shapes.extend(key(frame, &dial));
     let caption = if world.arrivals().is_empty() {
         shapes.extend(results(frame, timer));
         let count = dial.slots;
@@ -97,6 +98,31 @@ pub(crate) fn draw(frame: &Frame) -> Picture {
     Picture::new(caption, shapes)
         .running("tick", line(frame))
         .handle(hand_handle(frame, &dial))
+}
+
+/// What the timers' looks mean, in the lower left corner.
+fn key(frame: &Frame, dial: &Dial) -> Vec<Html> {
+    if dial.slots > SLOTS_MAX || frame.world.hashed().pending() == 0 {
+        return Vec::new();
+    }
+    let lang = frame.lang;
+    let entries = [
+        ("c1 solid", lang.say("due next", "下次触发")),
+        ("c1 hollow", lang.say("later", "以后触发")),
+        ("waits hollow", lang.say("skipped", "刚被跳过")),
+    ];
+    let (x, pitch) = frame.pick((14.0, 20.0), (4.0, 14.0));
+    // On the larger ring of a small picture, a slot's timers reach that corner, so it goes above them.
+    let top = if dial.is_bent {
+        dial.centre.1 + 2.4 * pitch
+    } else {
+        frame.size().1 - 2.6 * pitch
+    };
+    let row = |(row, (class, meaning)): (u8, _)| {
+        let at = (x, top + pitch * f64::from(row));
+        legend(at, vec![(disc(class, (0.0, 0.0), 5.0), meaning)])
+    };
+    (0..).zip(entries).map(row).collect()
 }
 
 /// The timers that fired last, with this radius, and the number of skips.

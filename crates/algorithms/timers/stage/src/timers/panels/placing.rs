@@ -2,7 +2,7 @@
 
 use lesson::{Lang, say};
 use timers::wheel::SlotPosition;
-use timers_world::timers::{LEVEL_BEATS, Placement, SIFT_BEATS};
+use timers_world::timers::{Command, LEVEL_BEATS, Placement, SIFT_BEATS};
 
 use super::{Frame, Line, beat_among, fired};
 
@@ -15,7 +15,8 @@ pub(super) struct Placing {
 
 impl Placing {
     pub(super) fn of(frame: &Frame) -> Option<Placing> {
-        let placement = Placement::latest(frame.world).filter(|_| frame.refusal().is_none())?;
+        let is_news = frame.refusal().is_none() && !matches!(frame.command(), Some(Command::Show));
+        let placement = Placement::latest(frame.world).filter(|_| is_news)?;
         // The heap's frames come first, and must not show a new timer in its slot already.
         let early = beat_among(frame, SIFT_BEATS).filter(|_| !placement.is_cascade);
         let trying = beat_among(frame, LEVEL_BEATS).or(early.and(Some(0)));

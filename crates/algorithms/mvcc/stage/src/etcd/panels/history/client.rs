@@ -1,6 +1,7 @@
 //! The client's box below the history: its command, and what came back.
 
 use mvcc::RangeRequest;
+use mvcc_world::etcd::Operation;
 use stage_kit::shapes::{Point, disc, fitted, identity, keyed, rect, text};
 use yew::prelude::*;
 
@@ -53,6 +54,17 @@ pub(super) fn tray(frame: &Frame, grid: &Grid, request: Option<&RangeRequest>) -
             }
             found => shapes.extend(found),
         },
+        (None, Some(call)) if call.operation == Operation::Watch => {
+            let mut watching = frame.world.watching().into_iter();
+            let is_open = watching.any(|it| it.terminal == call.terminal.as_deref());
+            if !is_open && store.compact_revision() > 0 {
+                let words = lang.say(
+                    "Watch cancelled: revision compacted",
+                    "监听被取消：版本号已被压缩",
+                );
+                shapes.push(reply("head bad coloured", words.into()));
+            }
+        }
         (None, Some(call)) if call.wrote => {
             let new = call.revision + 1;
             shapes.push(reply(
