@@ -65,7 +65,7 @@ fn is_empty(still: &Still) -> bool {
 fn every_place_and_outcome_has_a_picture_and_every_challenge_judges_as_the_grader_does() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let (mut outcomes, mut unchanged) = (String::new(), 0);
-    let (mut swept, mut empty) = (Vec::new(), Vec::new());
+    let (mut swept, mut empty, mut doubles) = (Vec::new(), Vec::new(), Vec::new());
     for [lesson, _] in BOOK.lessons.iter().filter(|[it, _]| !it.laboratory) {
         let renderer = web::prerender::renderer(&lesson.world).expect("the world has a stage");
         let staging = Staging::parse(&FILES[&lesson.file]);
@@ -76,6 +76,12 @@ fn every_place_and_outcome_has_a_picture_and_every_challenge_judges_as_the_grade
             write!(sheet, r#"<template data-cell="{name}" {kind} data-caption="{caption}">{markup}</template>"#).unwrap();
         };
         let survey = renderer.survey(&Rc::new(lesson.clone()), &staging);
+        doubles.extend(
+            survey
+                .doubles
+                .iter()
+                .map(|it| format!("{}#{it}", lesson.id)),
+        );
         for (place, still) in survey.places {
             if is_empty(&still) {
                 empty.push(format!("{} {place}: {}", lesson.id, still.caption));
@@ -120,6 +126,10 @@ fn every_place_and_outcome_has_a_picture_and_every_challenge_judges_as_the_grade
         }
     }
     assert!(empty.is_empty(), "the stage is empty: {empty:#?}");
+    assert!(
+        doubles.is_empty(),
+        "these look like a game, but do not count: {doubles:#?}"
+    );
     let count = outcomes.lines().count();
     writeln!(
         outcomes,

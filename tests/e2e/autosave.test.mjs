@@ -22,7 +22,7 @@ test('an edited run, its fork and the position in it survive a reload', () =>
     const position = await now(page);
     await page.reload();
     await settled(page);
-    await page.locator('.runs summary', { hasText: 'Fork 1' }).waitFor();
+    await page.locator('.runs summary', { hasText: 'Your run 1' }).waitFor();
     assert.equal(await now(page), position);
     assert.match(await page.locator('.prose > .cell').nth(1).locator('header .chip').first().innerText(), /^done/);
   }));

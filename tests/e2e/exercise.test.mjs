@@ -100,7 +100,7 @@ test('a failing case can be stepped through on one screen, and calls of your own
     await noted(page, 'i = 0, 1 < 3 is true, 2 > 2 is false');
 
     await calls(page).fill('h := NewHeap()\nfor { h.Push(1); h.Pop() }');
-    await page.locator('.problem', { hasText: 'The workbench stopped these calls' }).waitFor();
+    await page.locator('.problem', { hasText: 'The editor stopped these calls' }).waitFor();
     assert.match(await check(page, `${WITHOUT_RIGHT_CHILD}\n`, 'heap'), /waits behind/);
     await page.locator('.bench-calls .earlier summary').click();
     assert.match(await page.locator('.bench-calls .earlier pre').first().textContent(), /for \{ h\.Push/, 'the edited case is kept');

@@ -34,7 +34,7 @@ test('a spreadsheet reads an exported table unchanged, and the file outlives the
       URL.revokeObjectURL = (url) => { globalThis.revoked += 1; revoke.call(URL, url); };
     });
     await run(page, 'put 0012 1541815603606036481\nput day 1/15\nput sum =1+1');
-    await fromMenu(page, '数字');
+    await fromMenu(page, '表格');
     await page.locator('.drawer .numbers table', { hasText: '1/15' }).waitFor({ state: 'attached' });
     const csv = (await download(page, 'CSV')).toString();
     assert.match(csv, /^\ufeff[^\r]*\p{Script=Han}/u);

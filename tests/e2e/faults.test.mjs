@@ -64,7 +64,7 @@ for (const [what, type] of [['with another type', 'application/octet-stream'], [
       await moves(page, from);
       await page.goto(`${site.url}lab/shuffle/#trials=10000`);
       await page.locator('.act-run').click();
-      await page.locator('.prog .state', { hasText: 'done' }).waitFor();
+      await page.locator('.trials-status .state', { hasText: 'done' }).waitFor();
     }));
 }
 

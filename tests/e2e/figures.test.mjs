@@ -63,7 +63,7 @@ test('on a phone, a link opens on its figure, and a reload keeps the frame that 
       await followed(page);
       const { y, height } = await page.locator('[data-slot=votes]:not([data-veiled]) .stage .pics').boundingBox();
       assert.ok(y >= 0 && y + height <= PHONE.height, `the picture is at ${y}`);
-      await page.locator('.stage .figure-name', { hasText: 'Shared figure' }).waitFor();
+      await page.locator('.stage .figure-name', { hasText: 'Shared picture' }).waitFor();
     };
     await page.goto(link);
     await isShown();
@@ -94,7 +94,7 @@ test('another tab shows your figure, and a link replaces it only with a way back
     await other.close();
 
     await page.evaluate((link) => { location.href = link; }, link);
-    await page.locator('.figure-name', { hasText: 'Shared figure' }).waitFor();
+    await page.locator('.figure-name', { hasText: 'Shared picture' }).waitFor();
     assert.equal(await picture(page), friends);
     await crash(page, 5);
     await stored(page, 'crash+5');

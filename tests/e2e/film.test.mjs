@@ -136,9 +136,10 @@ test('while objects travel, a label stays until its replacement appears', () =>
 
 test('a click writes the answer to a challenge, whose verdict arrives with the last frame', () =>
   visit(LESSON, MOVING, async (page) => {
-    await page.locator('#earlier > summary').click();
+    await page.evaluate(() => { location.hash = 'fourth'; });
+    await page.locator('#fourth textarea').waitFor();
     await page.locator('#fourth').evaluate((challenge) => scrollBy(0, challenge.getBoundingClientRect().top - 100));
-    await page.locator('.figure-name', { hasText: 'Starting state' }).waitFor();
+    await page.locator('.stage .goals').waitFor();
     await page.evaluate(() => { globalThis.clock = 0; });
     await page.locator('[data-point="n2"]').click();
     assert.doesNotMatch(await page.locator('.popup').innerText(), /campaign/, 'the rules forbid it');
@@ -168,8 +169,7 @@ test('with reduced motion you step through the frames, and nothing travels', () 
     }
     assert.ok(captions.size >= 3, 'each frame is announced');
     assert.ok(Number(await slider.getAttribute('aria-valuenow')) < Number(last.position), 'the position is that of the frame');
-    await openMenu(page);
-    for (let frame = 1; frame < count; frame += 1) await button(page, 'Next frame').click();
+    for (let frame = 1; frame < count; frame += 1) await button(page, 'Step forward').click();
     assert.deepEqual(await atRest(page), last);
   }));
 
@@ -183,6 +183,6 @@ test('you can choose a panel or the complete drawing, and go back to the lessonâ
     await views.selectOption({ index: 1 });
     assert.equal(await page.locator('.scene').getAttribute('aria-label'), await views.locator('option').nth(1).textContent());
     await page.keyboard.press('Escape');
-    await showView(page, 'Automatic view');
+    await showView(page, 'Automatic');
     assert.deepEqual(await atRest(page), own);
   }));

@@ -95,7 +95,7 @@ for (const world of SAMPLED_WORLDS) {
 test('the shuffle laboratory finishes a run', () =>
   open('lab/shuffle/#trials=100000', async (page) => {
     await page.locator('.act-run').click();
-    await page.locator('.prog .state', { hasText: /^done$/ }).waitFor({ timeout: 90_000 });
+    await page.locator('.trials-status .state', { hasText: /^done$/ }).waitFor({ timeout: 90_000 });
   }));
 
 test('pasted JavaScript reaches neither stored work nor the server', () => open('lab/shuffle/?sandbox#trials=1000', (page) => assertContained(page, site)));

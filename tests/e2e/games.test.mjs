@@ -3,6 +3,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
+import { openMenu } from './menu.mjs';
 import { assertAccessible, assertFits, drawn, PHONE, visit } from './site.mjs';
 
 const object = (page, id) => page.locator(`#stage-panel [data-point="${id}"]`).first();
@@ -59,8 +60,9 @@ test('on a phone, a timer is carried to its slot, and one drag of the hand is on
 test('the election waits for the first move, and is won by the time that follows the last', () =>
   visit('lessons/new-leader/', {}, async (page) => {
     await goTo(page, 'crown');
-    await page.locator('.stage .speed').selectOption('16×');
-    await page.getByRole('button', { name: 'Step', exact: true }).click();
+    await (await openMenu(page)).getByRole('radio', { name: '16×' }).click();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Step forward' }).click();
     for (const [id, label] of [['n1', 'Restart n1'], ['n3', 'Crash n3'], ['n2', 'Crash n2']]) {
       await object(page, id).click();
       assert.match(await page.locator('.popup table').innerText(), /Role|State/);

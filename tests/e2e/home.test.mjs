@@ -1,4 +1,4 @@
-// The home page: its cluster elects a new leader and can be rewound, and the curriculum shows progress.
+// The home page: its cluster elects a new leader, and the curriculum shows progress.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -8,24 +8,8 @@ import { LANGUAGES, address, assertAccessible, settled, visit } from './site.mjs
 const root = (lang) => (lang === 'zh' ? 'zh/' : '');
 
 for (const lang of LANGUAGES) {
-  test(`${lang}: the keyboard steps through the cluster, and kills and restarts a node`, () =>
+  test(`${lang}: the keyboard kills and restarts a node`, () =>
     visit(root(lang), {}, async (page) => {
-      const slider = page.getByRole('slider');
-      const now = async () => Number(await slider.getAttribute('aria-valuenow'));
-      await slider.focus();
-      const before = await now();
-      const said = await slider.getAttribute('aria-valuetext');
-      await page.keyboard.press('ArrowRight');
-      assert.equal(await now(), before + 1);
-      assert.notEqual(await slider.getAttribute('aria-valuetext'), said);
-      await page.keyboard.press('ArrowLeft');
-      assert.equal(await now(), before);
-      assert.equal(await slider.getAttribute('aria-valuetext'), said, 'stepping back restores the state');
-      await page.keyboard.press('Home');
-      assert.equal(await now(), 0);
-      await page.keyboard.press('End');
-      assert.equal(await now(), Number(await slider.getAttribute('aria-valuemax')));
-
       const node = page.locator('.sheet').getByRole('button', { name: /n1/ });
       await node.press('Enter');
       assert.match(await node.getAttribute('aria-label'), /down|宕机/);
@@ -51,40 +35,42 @@ for (const lang of LANGUAGES) {
     }));
 }
 
+// Whether the cluster's picture changes within half a second.
+async function moves(page) {
+  const before = await page.locator('.sheet > svg').innerHTML();
+  await page.waitForTimeout(500);
+  return before !== await page.locator('.sheet > svg').innerHTML();
+}
+
 test('a new leader is elected within ten seconds, and then time pauses', () =>
   visit('', { motion: true }, async (page) => {
-    const [slider, said] = [page.getByRole('slider'), page.locator('.sheet .description-line')];
-    const now = async () => Number(await slider.getAttribute('aria-valuenow'));
-    const before = await now();
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await page.getByText(/is down, but the others don’t know yet/).waitFor();
     await page.getByText(/is the new leader/).waitFor({ timeout: 10_000 });
     await page.getByRole('button', { name: 'Run the clock' }).waitFor();
-    const end = await now();
-    assert.ok(end > before);
-    await page.waitForTimeout(500);
-    assert.equal(await now(), end, await said.innerText());
+    assert.equal(await moves(page), false);
   }));
 
 test('the cluster runs when you arrive, and can be paused', () =>
   visit('', { motion: true }, async (page) => {
-    const slider = page.getByRole('slider');
-    const before = Number(await slider.getAttribute('aria-valuenow'));
-    await page.waitForFunction((before) => Number(document.querySelector('[role=slider]').ariaValueNow) > before + 1, before);
+    const before = await page.locator('.sheet > svg').innerHTML();
+    await page.waitForFunction((before) => document.querySelector('.sheet > svg').innerHTML !== before, before);
     await page.getByRole('button', { name: 'Pause' }).click();
-    const paused = await slider.getAttribute('aria-valuenow');
-    await page.waitForTimeout(500);
-    assert.equal(await slider.getAttribute('aria-valuenow'), paused);
+    await page.getByRole('button', { name: 'Run the clock' }).waitFor();
+    assert.equal(await moves(page), false);
   }));
 
-test('the pointer moves the playhead', () =>
-  visit('', {}, async (page) => {
-    const box = await page.locator('.home-timeline .timeline').boundingBox();
-    await page.mouse.click(box.x, box.y + 60);
-    assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0');
-    await page.mouse.move(box.x + box.width * 0.5, box.y + 60);
-    assert.equal(await page.getByRole('slider').getAttribute('aria-valuenow'), '0', 'hovering does not move the playhead');
-  }));
+test('the six cards have two links each, and show what you have finished', async () => {
+  const done = JSON.stringify({ done: true, steps_done: 9, steps: 9 });
+  const six = ['revisions', 'new-leader', 'snowflake-layout', 'hashed-wheel', 'inverted-index', 'fair-shuffle'];
+  for (const [count, words] of [[2, '2 of 6 done'], [6, 'You have finished all six']]) {
+    const stored = Object.fromEntries(six.slice(0, count).map((id) => [`lockstep.progress.${id}`, done]));
+    await visit('', { stored }, async (page) => {
+      await page.getByText(words).waitFor();
+      assert.deepEqual([await page.locator('.algorithm a').count(), await page.locator('.algorithm .chip.ok').count()], [12, count]);
+    });
+  }
+});
 
 test('the curriculum has its old address too, and shows the progress that lessons have saved', () =>
   visit('#curriculum', {}, async (page) => {
@@ -115,7 +101,6 @@ test('the page has at most six screens and one place to start, and its links lea
     assert.equal(await page.locator('.btn.solid').count(), 1);
     for (const [way, leads] of [
       [page.locator('.hero a.btn'), /\/lessons\/revisions\/$/],
-      [page.locator('.act').getByRole('link'), /\/lessons\/new-leader\/$/],
       [page.locator('.algorithm > a').last(), /\/lessons\/fair-shuffle\/$/],
     ]) {
       await way.click();
@@ -158,9 +143,7 @@ test('all work exports as one file, which opens in another browser', async () =>
   assert.deepEqual([lockstep, course, name], [1, '', 'Ada L.']);
   const { work } = lessons['fair-shuffle'];
   await visit('', {}, async (page) => {
-    await page.evaluate(() => localStorage.clear());
-    await page.getByRole('button', { name: 'Export my work' }).click();
-    await page.getByText('There is nothing to export yet').waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Export my work' }).count(), 0, 'there is no work yet');
     const open = (buffer) => page.locator('.all-work input[type=file]').setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer });
     await open(Buffer.from('# Will it shuffle?'));
     await page.getByText(/Nothing was opened: this is not exported work \(.*line 1/).waitFor();

@@ -11,8 +11,8 @@ import { goOn, assertAccessible, assertFits, drawn, resize, visit } from './site
 
 const LESSON = { en: 'lessons/same-order/', zh: 'zh/lessons/same-order/' };
 const SAY = {
-  en: { trace: 'Trace', both: 'Side by side', close: 'Close', restore: 'Restore original', unrestore: 'Restore my text', over: 'Start over', bring: 'Restore my work' },
-  zh: { trace: '运行记录', both: '并排同步', close: '关闭', restore: '恢复原文', unrestore: '找回我的文字', over: '从头开始', bring: '找回我的进度' },
+  en: { trace: 'Commands', both: 'Side by side', close: 'Close', restore: 'Restore original', unrestore: 'Restore my text', over: 'Start over', bring: 'Restore my work' },
+  zh: { trace: '命令列表', both: '并排同步', close: '关闭', restore: '恢复原文', unrestore: '找回我的文字', over: '从头开始', bring: '找回我的进度' },
 };
 
 const slider = (page) => page.locator('.scrubber');
@@ -218,7 +218,8 @@ test('typing continues after a completion in the middle of a text, and an input 
 test('two runs are shown side by side, with the first difference marked', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(1), 'new 5\nswap 0 4');
-    await fromMenu(page, SAY.en.both);
+    await page.locator('.runs summary').click();
+    await page.locator('.runs').getByRole('button', { name: SAY.en.both }).click();
     await fromMenu(page, 'Timeline');
     assert.equal(await page.locator('.stage .pic').count(), 2);
     assert.match(await page.locator('.differs').innerText(), /First difference: command \d+/);
@@ -249,7 +250,7 @@ for (const [width, height] of [[390, 664], [320, 640]]) {
         assert.ok(drawer.height >= 100 && drawer.y + drawer.height <= height + 1, `${what}: ${drawer.height} px`);
         await assertAccessible(page, what);
       };
-      await fromMenu(page, '数字');
+      await fromMenu(page, '表格');
       await page.locator('.drawer table').waitFor();
       await assertBothSeen('the numbers');
       await askWhy(page, page.locator('.stage .selectable').first());
@@ -438,13 +439,13 @@ test('a run can be renamed to an unused name, which survives a reload', () =>
   visit(LESSON.en, {}, async (page) => {
     await run(cells(page).nth(1), 'new 5\nswap 1 2');
     const tab = page.locator('.runs summary');
-    assert.equal(await tab.innerText(), 'Fork 1');
+    assert.equal(await tab.innerText(), 'Your run 1');
     await tab.click();
-    await page.getByRole('button', { name: 'Rename “Fork 1”' }).click();
+    await page.getByRole('button', { name: 'Rename “Your run 1”' }).click();
     const field = page.getByRole('textbox', { name: 'Name of this run' });
-    await field.fill('This run');
+    await field.fill('The lesson’s run');
     await field.press('Enter');
-    await page.getByText('Another run is called “This run”.').waitFor();
+    await page.getByText('Another run is called “The lesson’s run”.').waitFor();
     await assertAccessible(page, 'a name that is taken');
     await field.fill('by hand');
     await field.press('Enter');
@@ -550,7 +551,7 @@ test('the menu of runs fits a phone, and works by keyboard', () =>
     await button.press('Enter');
     await assertFits(page, 'the menu of runs');
     for (const key of ['Tab', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-    await page.locator('.runs:not([open]) summary:focus', { hasText: 'This run' }).waitFor();
+    await page.locator('.runs:not([open]) summary:focus', { hasText: 'The lesson’s run' }).waitFor();
     for (const leave of [() => button.press('Escape'), () => page.locator('#play-button').focus()]) {
       await button.click();
       await leave();

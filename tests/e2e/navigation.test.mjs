@@ -1,8 +1,8 @@
-// The ways around the site: the header, the page of an algorithm, Play, and the list of lessons.
+// The ways around the site: the header, the page of an algorithm, the playgrounds, and the list of lessons.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { PHONE, address, settled, visit } from './site.mjs';
+import { PHONE, settled, visit } from './site.mjs';
 
 const LAPTOP = { width: 1366, height: 657 };
 
@@ -15,7 +15,7 @@ async function follow(page, link, url) {
 test('a card leads to its algorithm, whose page opens a goal and shows what you have done', () => {
   const done = JSON.stringify({ done: true, steps_done: 9, steps: 9 });
   return visit('', { stored: { 'lockstep.progress.fair-shuffle': done } }, async (page) => {
-    await follow(page, page.getByRole('link', { name: /^Overview.*Shuffles/ }), /algorithms\/shuffles\/$/);
+    await follow(page, page.getByRole('link', { name: /^More on Shuffles/ }), /algorithms\/shuffles\/$/);
     assert.equal(await page.locator('.overview a.row [role=img]').first().getAttribute('aria-label'), 'done');
     await page.getByRole('link', { name: /^Continue: / }).waitFor();
     assert.equal(await page.locator('.overview a[href*="practice/shuffle/"]').count(), 2);
@@ -35,32 +35,33 @@ test('a card leads to its algorithm, whose page opens a goal and shows what you 
   });
 });
 
-test('the list of lessons is short until you filter it, or name a chapter', () =>
+test('the list shows every lesson, and its field finds what the search finds, also after Back', () =>
   visit('lessons/', LAPTOP, async (page) => {
     const rows = page.locator('.chapter a.row:visible');
-    assert.ok(await page.evaluate(() => document.scrollingElement.scrollHeight <= 5 * innerHeight));
-    assert.equal(await page.locator('.six-cards a').count(), 6);
-    assert.equal(await rows.count(), 0);
+    assert.equal(await rows.count(), parseInt(await page.locator('h1').innerText(), 10));
+    assert.equal(await page.locator('.the-six a').count(), 6);
 
-    await page.getByLabel('Filter lessons').fill('clock rollback');
-    await rows.and(page.locator('[href$="clock-back/"]')).waitFor();
-    assert.equal(parseInt(await page.locator('.filter [role=status]').innerText(), 10), await rows.count());
-    await page.getByLabel('Filter lessons').fill('interview');
+    const field = page.locator('#filter');
+    await field.fill('interview');
     await page.getByRole('link', { name: 'Interview in one evening' }).waitFor();
-    await page.getByLabel('Filter lessons').fill('');
-
-    const chapter = await page.locator('.chapter').last().getAttribute('id');
-    await page.goto(await address(`lessons/#${chapter}`));
-    await page.locator(`#${chapter} a.row`).first().waitFor();
+    for (const [words, id] of [['fisher-yates', 'fair-shuffle'], ['雪花', 'snowflake-layout'], ['clock rollback', 'clock-back']]) {
+      await field.fill(words);
+      await page.locator(`.found a.row[href$="/${id}/"]`).waitFor();
+    }
+    assert.equal(parseInt(await page.locator('.filter [role=status]').innerText(), 10), await rows.count());
+    await follow(page, page.locator('.found a.row[href$="/clock-back/"]'), /clock-back\/$/);
+    await page.goBack();
+    await page.locator('.found a.row[href$="/clock-back/"]').waitFor();
+    assert.equal(await field.inputValue(), 'clock rollback');
   }));
 
-test("without JavaScript, a phone opens a lesson's menu, which leads to a short list", () =>
+test("without JavaScript, a phone opens a lesson's menu, which leads to the lessons", () =>
   visit('lessons/heap/', { ...PHONE, javascript: false }, async (page) => {
     await page.locator('.sections summary').click();
     assert.ok(await page.locator('.sections details > div').evaluate((menu) => menu.scrollWidth <= menu.clientWidth), 'its labels fit');
     await page.locator('.sections details').getByRole('link', { name: 'Lessons' }).click();
     await page.waitForURL(/lessons\/$/);
-    assert.ok(await page.evaluate(() => document.scrollingElement.scrollHeight <= 5 * innerHeight));
+    assert.ok(await page.locator('.chapter a.row').first().isVisible());
   }));
 
 test("home's cluster continues in the playground, with the same node down", () =>

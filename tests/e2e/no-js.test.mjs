@@ -20,14 +20,12 @@ for (const lang of LANGUAGES) {
   test(`${lang}: the home page shows its cluster and the description, and leads to the lessons`, () =>
     visit(lang === 'zh' ? 'zh/' : '', { javascript: false }, async (page) => {
       assert.ok(await page.locator('.sheet > svg').isVisible());
-      assert.ok(await page.locator('.home-timeline .th').count() >= 5, 'a thread for each node');
       assert.match(await page.locator('.description-line').innerText(), /n\d (is the leader|是领导者)/);
       await assertReadable(page);
       // Without JavaScript the list would load all its thumbnails at once, so one language will do.
       if (lang !== 'en') return;
       await page.locator('.all-lessons a').click();
       assert.match(await page.locator('h1').innerText(), /\d+ lessons/);
-      await page.locator('.chapter summary', { hasText: 'Timers' }).click();
       const row = page.locator('.part li', { has: page.locator('a.row[href$="/hierarchical-wheel/"]') });
       assert.ok((await row.locator('.row-summary').innerText()).length > 20);
       assert.match(await row.locator('.row-facts').innerText(), /^\d+ min · Prerequisite: Hashed timing wheels$/);

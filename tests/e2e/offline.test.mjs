@@ -93,7 +93,7 @@ test('a saved track works with the server stopped, and removing it leaves the wo
   on('offline/', async (page, site) => {
     await studyOffline(page, site);
     await open(page, site.url + LESSON);
-    await reloads(page, () => page.getByRole('link', { name: /^Practise: / }).click());
+    await reloads(page, () => page.getByRole('link', { name: /^Practice: / }).click());
     await page.locator('.practising .stage [data-pick=open]').first().waitFor();
     await kept(page);
     assert.ok((await savedFiles(page)).includes('algorithms/timing-wheels/'));

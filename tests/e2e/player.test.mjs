@@ -16,11 +16,11 @@ const position = async (page) => Number(await page.locator('.scrubber').getAttri
 const caption = (page) => page.locator('.description [role=status]').innerText();
 const node = (page, name) => page.locator(`#stage-panel [data-point="${name}"]`);
 
-test('on a laptop the wide picture gets a third of the window, with three controls, and no solid button', () =>
+test('on a laptop the wide picture gets a third of the window, with five controls, and no solid button', () =>
   visit(RESTING, LAPTOP, async (page) => {
     const picture = await page.locator('.scene.wide-box').evaluate((scene) => 716 * 560 * scene.getScreenCTM().a ** 2);
     assert.ok(picture >= (LAPTOP.width * LAPTOP.height) / 3, `${picture} px²`);
-    assert.equal(await page.locator('.stage :is(button, select, summary, a, [role=slider]):visible').count(), 3);
+    assert.equal(await page.locator('.stage :is(button, select, summary, a, [role=slider]):visible').count(), 5);
     const player = await box(page, '.player');
     assert.ok(player.y + player.height <= LAPTOP.height);
     assert.equal(await page.locator('.btn.solid:not(.challenge *, .finish *)').count(), 0);
@@ -39,7 +39,7 @@ test('the scrubber, the caption, the numbers, the trace and the timeline show on
     };
     await fromMenu(page, 'Timeline');
     await page.locator('.timeline').waitFor();
-    await fromMenu(page, 'The numbers');
+    await fromMenu(page, 'Table');
     const numbers = await page.locator('.drawer .numbers').innerText();
     // Inside the first cell's last command, the old leader is gone and there is no new one yet.
     await scrubTo((end - 0.85) / end / cells);
@@ -47,7 +47,7 @@ test('the scrubber, the caption, the numbers, the trace and the timeline show on
     assert.notEqual(await caption(page), last);
     assert.notEqual(await page.locator('.drawer .numbers').innerText(), numbers);
     await scrubTo((end - 1.5) / end / cells);
-    await fromMenu(page, 'Trace');
+    await fromMenu(page, 'Commands');
     assert.equal(await position(page), end - 1);
     assert.equal(await page.locator('.timeline').getAttribute('aria-valuenow'), String(end - 1));
     assert.equal(await page.locator('.trace li').evaluateAll((lines) => lines.findIndex((line) => line.matches('.now'))), end - 2);
@@ -66,12 +66,12 @@ test('Play goes on to the end of what has run, and then offers a replay', () =>
     assert.equal(await position(page), end);
   }));
 
-test('the menu leads to the export section', () =>
+test('the menu has at most seven rows', () =>
   visit(LESSON, LAPTOP, async (page) => {
-    await fromMenu(page, 'Save and export');
-    await page.locator('#take-name:focus').waitFor();
-    await page.locator('.export-menu').waitFor();
-    await page.locator('.popup').waitFor({ state: 'detached' });
+    const controls = (await openMenu(page)).locator('button, select');
+    const middles = await controls.evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).map(({ top, bottom }) => (top + bottom) / 2));
+    const rows = middles.filter((middle, at) => at === 0 || middle - middles[at - 1] > 8);
+    assert.ok(rows.length <= 7, `${rows.length} rows`);
   }));
 
 test('the keyboard crashes the leader through its menu, without a banner, and Reset takes that back', () =>

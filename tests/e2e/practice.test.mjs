@@ -119,7 +119,7 @@ test('an incident lets you look before you answer, and names its lesson only aft
 test('the hour ends on its six pictures, and one next step', () => {
   const cases = ['read', 'votes', 'next', 'place', 'merge', 'swaps'].map((kind, at) => `practice.${kind}-l1-1-v1.${at ? 'right' : 'wrong'}`);
   return visit(`practice/?review=${cases}`, {}, async (page) => {
-    await page.getByRole('heading', { name: 'The hour is done' }).waitFor();
+    await page.getByRole('heading', { name: 'One case of each algorithm' }).waitFor();
     assert.deepEqual([await page.locator('.hour img').count(), await page.locator('.hour .chip.ok').count()], [6, 5]);
     assert.match(await page.locator('main .btn').getAttribute('href'), /lessons\/search-engine\/$/);
   });

@@ -1,4 +1,4 @@
-// The workshop below a Raft lesson: real bugs, comparing runs that differ by a setting, a thousand seeds, and trace files.
+// The tools of the Raft playground: real bugs, comparing runs that differ by a setting, a thousand seeds, and trace files.
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
@@ -21,17 +21,19 @@ ok
 const tab = (page, name) => page.locator('.runs summary', { hasText: name });
 
 test('a run is compared with one that differs by one setting', () =>
-  visit('lessons/new-leader/', {}, async (page) => {
+  visit('play/raft/', { details: true }, async (page) => {
+    await page.locator('.workshop > summary').click();
     await page.locator('.scrubber').press('End');
-    await page.locator('.workshop button', { hasText: 'seed=74' }).click();
-    await tab(page, 'seed=74').waitFor();
+    await page.locator('.workshop button', { hasText: 'seed=' }).first().click();
+    await tab(page, 'seed=').waitFor();
     assert.equal(await page.locator('.pics.two .pic').count(), 2);
     const differs = await page.locator('.differs').innerText();
     assert.match(differs, /First difference: command \d+/);
   }));
 
 test('a bug from a real project is replayed, and compared with the fixed run', () =>
-  visit('zh/lessons/members/', { details: true }, async (page) => {
+  visit('zh/play/raft/', { details: true }, async (page) => {
+    await page.locator('.workshop > summary').click();
     const ghost = page.locator('#case-not-applied');
     await ghost.getByRole('button', { name: '重放' }).click();
     await tab(page, 'not-applied').waitFor();
@@ -43,8 +45,9 @@ test('a bug from a real project is replayed, and compared with the fixed run', (
     assert.match(await page.locator('.differs').innerText(), /命令 2[^0-9][^]*第一处结果不同：命令 24/);
   }));
 
-test("a thousand seeds are an experiment in the playground, on the lesson's cluster", () =>
-  visit('lessons/new-leader/', { patience: 60_000, details: true }, async (page) => {
+test("a thousand seeds are an experiment on the playground's cluster", () =>
+  visit('play/raft/', { patience: 60_000, details: true }, async (page) => {
+    await page.locator('.workshop > summary').click();
     await page.getByRole('link', { name: 'Run 1,000 seeds' }).click();
     const block = page.locator('#experiment');
     await block.getByRole('button', { name: '1,000 done' }).waitFor();
@@ -52,7 +55,8 @@ test("a thousand seeds are an experiment in the playground, on the lesson's clus
   }));
 
 test('an etcd-raft trace plays on the stage, and an invalid file is reported with its line', () =>
-  visit('zh/lessons/new-leader/', {}, async (page) => {
+  visit('zh/play/raft/', { details: true }, async (page) => {
+    await page.locator('.workshop > summary').click();
     const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
     const input = page.locator('.workshop input[type=file]');
     await input.setInputFiles(file('own.txt', TRACE));

@@ -49,7 +49,7 @@ export async function assertContained(page, site) {
   }`;
   await page.evaluate((hash) => { location.hash = hash; }, `trials=1000000&a=program:${encodeURIComponent(program)}`);
   await page.locator('.first-program pre', { hasText: 'self.attempt' }).waitFor();
-  await page.locator('.first-program .exports button').first().click();
+  await page.locator('.first-program textarea').press('Control+Enter');
   assert.match(await page.locator('.program .error').innerText(), /origin null, ways out: \[\]/);
   assert.deepEqual(reached, []);
   site.override = before;

@@ -247,7 +247,7 @@ for (const n of [7, 100]) {
       const button = page.locator('.act-run');
       const phases = {
         change: { minTasks: 10, act: () => page.evaluate((n) => { location.hash = `n=${n}&trials=1000000000`; }, n) },
-        run: { minTasks: 100, act: () => button.click().then(() => page.locator('.prog .rate').waitFor()) },
+        run: { minTasks: 100, act: () => button.click().then(() => page.locator('.trials-status .rate').waitFor()) },
       };
       // The page draws its charts a few tasks after it is ready, and those belong to neither measurement.
       await page.waitForTimeout(1000);
@@ -256,7 +256,7 @@ for (const n of [7, 100]) {
         t.diagnostic(`n = ${n}, ${name}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
       }
       await button.click();
-      await page.locator('.prog .state').filter({ hasText: /stopped/ }).waitFor();
+      await page.locator('.trials-status .state').filter({ hasText: /stopped/ }).waitFor();
     }));
 }
 
@@ -434,9 +434,9 @@ for (const [language, program] of Object.entries({
         await page.locator('.act-run').click();
         // With 7 elements the verdict is soon clear, and the run ends early.
         if (n === 7) await page.getByRole('button', { name: /^Run all/ }).click();
-        await page.locator('.prog .rate').waitFor();
+        await page.locator('.trials-status .rate').waitFor();
         await page.waitForTimeout(5000);
-        t.diagnostic(await page.locator('.prog .rate').innerText());
+        t.diagnostic(await page.locator('.trials-status .rate').innerText());
       }));
   }
 }

@@ -98,7 +98,7 @@ test('a miss outlives "Answer again", and comes back a day later with its pictur
     await page.waitForURL(/&answer=/);
     await reload(page);
     await question.locator('[role=status] > .why').waitFor();
-    await page.locator('.figure-name', { hasText: 'Outcome' }).waitFor();
+    await page.locator('.figure-name', { hasText: 'What happens' }).waitFor();
     await assertAccessible(page, 'a question of a review, answered before a reload');
     await follow(page, page.getByRole('link', { name: 'See the results' }));
     await page.getByText('1 of 1 correct').waitFor();
@@ -133,7 +133,7 @@ async function choose(question, choice) {
 const WORDS = '<img src=x> **mine**\n```\n=1+1';
 
 async function addNote(page, after, text) {
-  await fromMenu(page, 'Add a note');
+  await page.locator('button:visible', { hasText: 'Add a note' }).first().click();
   await page.locator(`${after} + .my-notes .note-here`).click();
   await page.locator('.my-note textarea:focus').fill(text);
   await page.keyboard.press('Escape');
@@ -193,7 +193,7 @@ test('a note that the storage refuses says so, is exported, and is saved once th
       globalThis.setItem = Storage.prototype.setItem;
       Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
     });
-    await fromMenu(page, 'Add a note');
+    await page.locator('button:visible', { hasText: 'Add a note' }).first().click();
     await page.locator('.my-note textarea:focus').fill('Keep me');
     await page.locator('.my-note [data-unsaved]').waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), (await exportItem(page, 'Your work (Markdown)')).click()]);

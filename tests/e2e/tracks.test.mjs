@@ -20,7 +20,7 @@ test('"Next" follows the chosen track, and the six algorithms after you leave it
     assert.match(await card.locator('.track-size').innerText(), /^\d+ lessons, (\d+ h ?)?(\d+ min)?$/);
     const second = await card.locator('.track-lesson').nth(1).textContent();
     await follow(page, card.locator('.track-go'), /lessons\/new-leader\/$/);
-    await page.locator('.prose > .no', { hasText: '1 of 5 on your track, First steps' }).waitFor();
+    await page.locator('.prose > .no', { hasText: 'Your track: First steps' }).waitFor();
     assert.equal(await next(page).innerText(), `Next: ${second}`);
 
     await page.goto(await address('#track-first-hour'));
@@ -28,8 +28,8 @@ test('"Next" follows the chosen track, and the six algorithms after you leave it
     await card.getByText('Your track').waitFor();
     await assertAccessible(page, 'a chosen track');
     await card.getByRole('button', { name: 'Leave this track' }).click();
-    await follow(page, page.locator('.act a'), /lessons\/new-leader\/$/);
-    assert.match(await page.locator('.prose > .no').innerText(), /^Algorithm 2 of 6/);
+    await follow(page, page.locator('.algorithm > a').nth(1), /lessons\/new-leader\/$/);
+    assert.match(await page.locator('.prose > .no').innerText(), /^Raft.*: overview/);
     assert.equal(await next(page).innerText(), `Next algorithm: ${source('lessons/snowflake-layout/').match(/<h1>(.*?)</)[1]}`);
     assert.match(await page.getByRole('link', { name: 'Write it yourself' }).getAttribute('href'), /build-raft/);
   }));

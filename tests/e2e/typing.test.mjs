@@ -32,7 +32,7 @@ const FIELDS = [
   { name: 'an exercise', path: 'lessons/build-timers/', find: at('#heap .bench-code textarea'), text: 'package heap', isKept: true },
   {
     name: 'a note', path: 'lessons/fair-shuffle/', text: 'ask Bo 张三', key: 'Escape', kept: (page) => page.locator('.my-note').filter({ hasText: 'ask Bo 张三' }).waitFor(),
-    find: after(async (page) => { await fromMenu(page, 'Add a note'); await page.locator('.note-here').first().click(); }, at('.my-note textarea')),
+    find: after(async (page) => { await page.locator('button:visible', { hasText: 'Add a note' }).first().click(); await page.locator('.note-here').first().click(); }, at('.my-note textarea')),
   },
   {
     name: 'the name of a run', path: 'lessons/revisions/', text: 'my run', key: 'Enter', kept: (page) => page.locator('.runs').filter({ hasText: 'my run' }).waitFor({ state: 'attached' }),
@@ -40,7 +40,7 @@ const FIELDS = [
       await page.locator('#writes textarea').fill('put a 1');
       await page.locator('#writes textarea').press('Control+Enter');
       await page.locator('.runs summary').click();
-      await pressing('Rename “Fork 1”')(page);
+      await pressing('Rename “Your run 1”')(page);
     }, labelled('Name of this run')),
   },
   { name: 'the prompt', path: 'play/etcd/', find: at('#prompt-line'), text: 'put pear 12', key: 'Enter', kept: (page) => page.locator('#terminal-screen').filter({ hasText: 'put pear 12' }).waitFor() },
@@ -55,7 +55,7 @@ const FIELDS = [
   { name: 'the filter of lessons', path: 'lessons/', find: at('#filter'), text: 'clock roll' },
   { name: 'the filter of a reference', path: 'play/etcd/reference/', find: labelled('Filter'), text: 'lease' },
   { name: 'a shuffle’s code', path: 'lab/shuffle/#trials=100', find: at('.first-program textarea'), text: 'a.sort();', isKept: true },
-  { name: 'a slider’s number', path: 'lab/shuffle/#trials=100', find: at('#seed-number'), text: '4711', key: 'Enter', isKept: true },
+  { name: 'a slider’s number', path: 'lab/shuffle/#trials=100', find: at('#n-number'), text: '52', key: 'Enter', isKept: true },
   { name: 'a count', path: 'lab/shuffle/#side=table&rows=a:1,b:2', find: labelled('Count, row 3'), text: '3283', isKept: true },
   { name: 'a tolerance', path: 'lab/shuffle/#side=table&rows=a:1,b:2', find: at('.table-input .option input'), text: '2.5%', isKept: true },
   { name: 'a trace', path: 'lab/trace/', find: at('#tv-paste'), text: '{"data": []}' },

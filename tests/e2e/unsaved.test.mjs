@@ -112,7 +112,7 @@ test('a lesson asks before it discards a cell, and its picture keeps an unsent s
   visit('lessons/row-locks/', { details: true }, async (page) => {
     const statement = page.locator('.txn-terminal textarea').first();
     await statement.fill('SELECT 1');
-    await showView(page, 'Automatic view');
+    await showView(page, 'Automatic');
     await statement.waitFor({ state: 'detached' });
     await showView(page);
     assert.equal(await statement.inputValue(), 'SELECT 1');

@@ -32,6 +32,8 @@ pub(super) struct Recorded {
     #[serde(default)]
     runs: Vec<Fork>,
     #[serde(default)]
+    figures: Vec<Figure>,
+    #[serde(default)]
     prints: Prints,
 }
 
@@ -42,6 +44,12 @@ struct Cell {
     mine: bool,
     #[serde(default)]
     prints: Prints,
+}
+
+#[derive(Deserialize)]
+struct Figure {
+    /// Its last commands.
+    ends: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -157,8 +165,21 @@ fn lost_forks(was: &Recorded, now: &Page) -> Vec<String> {
     lost
 }
 
+/// Whether the page shows a game with the learner's moves, where the release showed the start of that game.
+fn is_in_played_game(was: &Recorded, now: &Page) -> bool {
+    let shown = now.commands(&now.player, now.player.current());
+    was.figures.iter().any(|figure| {
+        now.player.position() > was.position
+            && now.player.position() == was.position + figure.ends.len()
+            && missing_command(was.run.iter().chain(&figure.ends), &shown).is_none()
+    })
+}
+
 /// A notice that names a changed command excuses only what it can explain.
 fn run_differences(was: &Recorded, now: &Page, form: Form) -> Vec<String> {
+    if form == Form::Storage && is_in_played_game(was, now) {
+        return Vec::new();
+    }
     let mut wrong = Vec::new();
     let position = now.player.position();
     let commands = now.player.len();

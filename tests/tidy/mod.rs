@@ -19,6 +19,7 @@ mod subjects;
 mod targets;
 mod unused;
 mod versions;
+mod vocabulary;
 mod worlds;
 
 use lesson::prose::plain_all;

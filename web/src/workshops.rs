@@ -1,4 +1,4 @@
-//! The workshops of some worlds' lessons and playgrounds. They hold state and can start workers, so they belong to the page and not
+//! The workshops of some worlds' playgrounds. They hold state and can start workers, so they belong to the page and not
 //! to a stage.
 
 pub(crate) mod raft;
@@ -8,7 +8,7 @@ pub(crate) mod transactions;
 use shell::{Workshop, no_workshop};
 use stage_kit::Stage;
 
-/// A stage of this site, with what it shows below its lessons.
+/// A stage of this site, with what it shows in its playground.
 pub trait HasWorkshop: Stage {
     /// Renders the workshop. Most worlds have none.
     const WORKSHOP: Workshop<Self::World>;

@@ -18,7 +18,10 @@ export function foldOf(element) {
 
 /** @param {Element | null | undefined} element */
 export function unfold(element) {
-  for (const digression of [element?.closest('.digression'), foldOf(element)]) digression?.setAttribute('open', '');
+  for (const digression of [element?.closest('.digression'), foldOf(element)]) {
+    digression?.setAttribute('open', '');
+    digression?.setAttribute('data-wanted', '');
+  }
 }
 
 /** Work is stored with its block, so a fold that has some opens. It does so once, and the learner can close it again. */
@@ -40,7 +43,7 @@ function unfoldWork() {
   check();
 }
 
-const foldedDigressions = () => [...document.querySelectorAll('.digression:not([open])')];
+const foldedDigressions = () => [...document.querySelectorAll('.digression:not([open], .superseded)')];
 
 /** @param {string} hash */
 function openDigressionAt(hash) {

@@ -44,12 +44,14 @@ pub(crate) fn Layout(LayoutProps { page, assets, main }: &LayoutProps) -> Html {
     }
 }
 
-pub(crate) fn site(page: &Page, content: &SiteContent) -> Html {
+pub(crate) fn site(page: &Page, assets: &Assets, content: &SiteContent) -> Html {
     match content {
         SiteContent::Home(swatches) => {
             html! { <HomeView page={page.clone()} swatches={swatches.clone()} /> }
         }
-        SiteContent::Curriculum => html! { <CurriculumPage page={page.clone()} /> },
+        SiteContent::Curriculum => {
+            html! { <CurriculumPage page={page.clone()} assets={assets.clone()} /> }
+        }
         SiteContent::Review(catalogue) => {
             html! { <ReviewPage page={page.clone()} catalogue={catalogue.clone()} /> }
         }

@@ -157,14 +157,14 @@ impl Entry {
     }
 }
 
-/// A track's lessons, and then the practice that they lead to.
+/// A track's lessons, and then the pages that they lead to.
 fn pages_of(track: &Track, summary: &Summary) -> Vec<String> {
     let lessons = track.lessons.iter();
-    let practised: BTreeSet<String> = lessons
-        .clone()
-        .flat_map(|id| practice::pages_after(id, summary))
-        .collect();
-    lessons.map(|id| lesson_path(id)).chain(practised).collect()
+    let after = lessons.flat_map(|id| practice::pages_after(id, summary));
+    let mut after = BTreeSet::from_iter(after);
+    let own = Vec::from_iter(track.lessons.iter().map(|id| lesson_path(id)));
+    after.retain(|path| !own.contains(path));
+    own.into_iter().chain(after).collect()
 }
 
 /// No page loads the files for crawlers, and an address that is not saved has its own page.

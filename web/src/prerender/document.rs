@@ -124,7 +124,7 @@ pub(crate) fn without_stage(data: &PageData, assets: &Assets) -> Document {
     let page = data.for_shell();
     let main = match &data.content {
         Content::Stage(_) => unreachable!("{} has a stage", page.path()),
-        Content::Site(content) => views::site(&page, content),
+        Content::Site(content) => views::site(&page, assets, content),
         Content::ShuffleLaboratory => views::shuffle_laboratory(&page, assets),
         Content::LoadLaboratory(known) => views::load_laboratory(&page, assets, known),
         Content::TraceLaboratory => views::trace_laboratory(&page, assets),

@@ -82,8 +82,8 @@ fn choices(page: &Page) -> Html {
     });
     let whole = lang.say("The whole site", "整个网站");
     let contents = lang.say(
-        "also playgrounds, tools and search",
-        "包括演练场、工具和搜索",
+        "also playgrounds, laboratories and search",
+        "包括演练场、实验室和搜索",
     );
     html! {
         <>

@@ -1,8 +1,7 @@
 //! The list of all lessons, with the learner's progress: the page `/lessons/`, and a section of a course's home page.
 
-use gloo::events::EventListener;
 use lesson::{Part, Summary, SummaryEntry, Track};
-use shell::{ALGORITHM_PATHS, ById, CORE_LESSONS, Page, chapter_anchor, prerequisites};
+use shell::{ALGORITHM_PATHS, ById, Page, chapter_anchor, prerequisites, use_found_paths};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -10,13 +9,14 @@ use super::learner::{Learner, use_learner};
 use super::swatch::{self, Swatch};
 use super::{footer, notes, six, track, tracks};
 use crate::components::{ProgressState, progress_mark};
-use crate::page::{card_picture_path, lesson_path, thumbnail_path};
+use crate::page::{Assets, CURRICULUM_PATH, lesson_path, thumbnail_path};
 use crate::strings::{Lang, plural};
 
 /// The page's title, in English and in Chinese.
 pub(crate) const TITLE: [&str; 2] = ["All lessons", "全部课程"];
 
 /// Its description.
+#[cfg(feature = "ssr")]
 pub(crate) const ABOUT: [&str; 2] = [
     "Each lesson runs a working model in your browser. Predict what it will do, step through the run, and then break it.",
     "每一课都在你的浏览器里运行一个可以操作的模型：先猜结果，再单步执行，然后亲手弄坏它。",
@@ -25,134 +25,99 @@ pub(crate) const ABOUT: [&str; 2] = [
 #[derive(PartialEq, Properties)]
 pub(crate) struct CurriculumPageProps {
     pub page: Page,
+    pub assets: Assets,
 }
 
-/// The page `/lessons/`: the six core algorithms, and then every chapter, folded.
+/// The page `/lessons/`: every chapter with its lessons, or those that the site's search finds.
 #[component]
-pub(crate) fn CurriculumPage(CurriculumPageProps { page }: &CurriculumPageProps) -> Html {
+pub(crate) fn CurriculumPage(CurriculumPageProps { page, assets }: &CurriculumPageProps) -> Html {
     let lang = page.lang;
     let (learner, _) = use_learner(page);
     let (field, query) = (use_node_ref(), use_state_eq(String::new));
-    let read_field = {
-        let (field, query) = (field.clone(), query.setter());
-        move || {
-            query.set(
-                field
-                    .cast::<HtmlInputElement>()
-                    .map(|it| it.value())
-                    .unwrap_or_default(),
-            )
+    // The tab's history has the query, so that Back finds it again.
+    let oninput = {
+        let query = query.setter();
+        move |event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            // A browser refuses this only if it is asked very often.
+            let _ = gloo::utils::history().replace_state(&text.as_str().into(), "");
+            query.set(text);
         }
     };
-    let oninput = {
-        let read_field = read_field.clone();
-        move |_| read_field()
-    };
-    use_effect_with((), move |()| {
-        // You may have typed before the program arrived, or come back to a filled field.
-        read_field();
-        open_named_chapter();
-        let window = gloo::utils::window();
-        let listener = EventListener::new(&window, "hashchange", |_| open_named_chapter());
-        move || drop(listener)
+    use_effect_with((), {
+        let (field, query) = (field.clone(), query.setter());
+        move |()| {
+            if let Some(field) = field.cast::<HtmlInputElement>() {
+                let earlier = gloo::utils::history()
+                    .state()
+                    .ok()
+                    .and_then(|it| it.as_string());
+                // You may have typed before the program arrived.
+                if let Some(earlier) = earlier.filter(|_| field.value().is_empty()) {
+                    field.set_value(&earlier);
+                }
+                query.set(field.value());
+            }
+        }
     });
-    let filter = Filter::new(&query);
-    let found = page
-        .summary
-        .parts
-        .iter()
-        .map(|part| filter.lessons(part).count())
-        .sum();
+    let paths = use_found_paths(page, assets, query.trim());
+    let is_searching = !query.trim().is_empty();
+    let found = paths
+        .as_deref()
+        .map(|paths| lessons_at(paths, &page.summary));
+    let row = |(listed, number)| html! { <li>{ lesson(page, listed, number, &ById::default(), &learner) }</li> };
     html! {
         <>
             <main class="cur">
                 <header><h1 id="curriculum">{ count(lang, &page.summary) }</h1>{ key(lang) }</header>
-                <p class="in-a-lesson">
-                    { lang.of(&ABOUT) }{ lang.say(" ", "") }
-                    <a href={page.link("#tracks")}>{ lang.say("A track picks the lessons for one goal.", "也可以按目标选择一条学习路线。") }</a>
-                    if page.summary.course.is_none() {
-                        { lang.say(" New to distributed systems? Start with ", "刚接触分布式系统？从") }
-                        <a href={page.link("#track-first-hour")}>{ lang.say("First steps", "新手入门") }</a>{ lang.say(".", "开始。") }
-                    }
-                </p>
+                { ways_in(page) }
                 <div class="filter needs-script no-print">
-                    <label for="filter">{ lang.say("Filter lessons", "筛选课程") }</label>
+                    <label for="filter">{ lang.say("Search", "搜索") }</label>
                     <input ref={field} id="filter" type="search" autocomplete="off" placeholder={lang.say("lock, Redis, retry…", "锁、Redis、重试……")} {oninput} />
-                    <p role="status">if filter.is_set() { { matches(found, lang) } }</p>
+                    <p role="status">if is_searching { { found.as_ref().map_or_else(|words| (*words).clone(), |it| matches(it.len(), lang)) } }</p>
                 </div>
-                if filter.is_set() { { tracks_found(page, &filter) } } else { { the_six(page, &learner) } }
-                <h2 class="every-chapter" hidden={found == 0}>{ lang.say("All chapters", "全部章节") }</h2>
-                { for page.summary.parts.iter().map(|part| chapter(page, part, &filter, &learner)) }
+                if is_searching {
+                    { tracks_found(page, paths.as_deref().unwrap_or_default()) }
+                    <div class="part chapter found"><ol>{ for found.unwrap_or_default().into_iter().zip(1..).map(row) }</ol></div>
+                }
+                <div hidden={is_searching}>{ for page.summary.parts.iter().map(|part| chapter(page, part, &learner)) }</div>
             </main>
             { footer::view(page) }
         </>
     }
 }
 
-/// Unfolds the chapter that the address names.
-fn open_named_chapter() {
-    if let Ok(Some(chapter)) = gloo::utils::document().query_selector(".chapter:target") {
-        // Setting an attribute fails only for an invalid name.
-        let _ = chapter.set_attribute("open", "");
-        chapter.scroll_into_view();
+/// The lessons that these paths lead into, each once.
+fn lessons_at<'a>(paths: &[String], curriculum: &'a Summary) -> Vec<&'a SummaryEntry> {
+    let ids = paths
+        .iter()
+        .filter_map(|path| path.strip_prefix(CURRICULUM_PATH)?.split('/').next());
+    let mut lessons = Vec::new();
+    for listed in ids.filter_map(|id| curriculum.listed(id)) {
+        if !lessons.contains(&listed) {
+            lessons.push(listed);
+        }
     }
-}
-
-/// The words that a lesson must have in its title, its summary or its chapter's title, in either language.
-struct Filter(Vec<String>);
-
-impl Filter {
-    fn new(query: &str) -> Filter {
-        Filter(
-            query
-                .split_whitespace()
-                .map(str::to_ascii_lowercase)
-                .collect(),
-        )
-    }
-
-    fn is_set(&self) -> bool {
-        !self.0.is_empty()
-    }
-
-    /// The lessons of a chapter that pass, each with its number there.
-    fn lessons<'a>(&'a self, part: &'a Part) -> impl Iterator<Item = (&'a SummaryEntry, usize)> {
-        part.lessons.iter().zip(1..).filter(|(listed, _)| {
-            let texts = [&listed.title, &listed.summary, &part.title].map(|both| both.join(" "));
-            self.passes(&texts.join(" "))
-        })
-    }
-
-    fn passes(&self, text: &str) -> bool {
-        let text = text.to_ascii_lowercase();
-        self.0.iter().all(|word| has_word(&text, word))
-    }
-}
-
-/// A Latin word must begin a word of the text, so that "lock" does not find "clock".
-fn has_word(text: &str, word: &str) -> bool {
-    let is_latin = |letter: char| letter.is_ascii_alphabetic();
-    let mut starts = text.match_indices(word).map(|(at, _)| at);
-    starts.any(|at| !(word.starts_with(is_latin) && text[..at].ends_with(is_latin)))
+    lessons
 }
 
 fn matches(count: usize, lang: Lang) -> String {
     match count {
         0 => lang
             .say(
-                "No lesson’s title or summary has that. The search in the header reads the whole text.",
-                "各课的标题和简介里都没有这些词。页头的搜索会查找课程全文。",
+                "No lesson has all of these words.",
+                "没有哪一课包含全部关键词。",
             )
             .to_owned(),
         _ => lang.say(plural(count, "lesson"), format!("{count} 课")),
     }
 }
 
-/// The links to the tracks whose titles pass the filter.
-fn tracks_found(page: &Page, filter: &Filter) -> Html {
+/// The links to the tracks among these paths.
+fn tracks_found(page: &Page, paths: &[String]) -> Html {
     let lang = page.lang;
     let all = page.summary.tracks.iter();
-    let found = all.filter(|track| filter.passes(&track.title.join(" ")));
+    let found = all.filter(|track| paths.contains(&tracks::path(track)));
     let link = |track: &Track| {
         html! {
             <p class="in-a-lesson">
@@ -164,46 +129,38 @@ fn tracks_found(page: &Page, filter: &Filter) -> Html {
     found.map(link).collect()
 }
 
-/// A card for each core algorithm, which leads to its page.
-fn the_six(page: &Page, learner: &Learner) -> Html {
+/// For those who don't know which lesson they want.
+fn ways_in(page: &Page) -> Html {
     let lang = page.lang;
-    let card = |(index, [first, _]): (usize, [&str; 2])| {
-        let lessons = six::lessons_of(index, &page.summary);
+    let algorithm = |(index, path): (usize, &&str)| {
         html! {
-            <div class="algorithm">
-                <a href={page.link(ALGORITHM_PATHS[index])}>
-                    <img src={page.link(&card_picture_path(first))} alt="" />
-                    <h3>{ six::name(index, lang) }</h3>
-                </a>
-                <p>{ progress_in(lessons.into_iter(), learner, lang) }</p>
-            </div>
+            <>if index > 0 { { lang.say(", ", "、") } }<a href={page.link(path)}>{ six::name(index, lang) }</a></>
         }
     };
     html! {
         if page.summary.course.is_none() {
-            <h2>{ lang.say("The six core algorithms", "六个核心算法") }</h2>
-            <div class="six-cards">{ for CORE_LESSONS.into_iter().enumerate().map(card) }</div>
+            <p class="in-a-lesson">
+                { lang.say("Not sure where to begin? ", "不知从哪里开始？可以") }
+                <a href={page.link("#tracks")}>{ lang.say("Pick a track", "选择一条学习路线") }</a>
+                { lang.say(", or one of the six core algorithms: ", "，或者六个核心算法之一：") }
+                <span class="the-six">{ for ALGORITHM_PATHS.iter().enumerate().map(algorithm) }</span>{ lang.say(".", "。") }
+            </p>
         }
     }
 }
 
-/// A chapter, which unfolds to its lessons. With a filter it is open, or else gone.
-fn chapter(page: &Page, part: &Part, filter: &Filter, learner: &Learner) -> Html {
+/// A chapter, which you can fold.
+fn chapter(page: &Page, part: &Part, learner: &Learner) -> Html {
     let lang = page.lang;
-    let row = |(listed, number): (&SummaryEntry, usize)| {
-        html! {
-            <li key={number}>{ lesson(page, listed, number, &ById::default(), learner) }</li>
-        }
-    };
-    let is_hidden = filter.lessons(part).next().is_none();
+    let row = |(listed, number)| html! { <li>{ lesson(page, listed, number, &ById::default(), learner) }</li> };
     html! {
-        <details class="part chapter" id={chapter_anchor(part)} open={filter.is_set()} hidden={is_hidden}>
+        <details class="part chapter" id={chapter_anchor(part)} open=true>
             <summary>
-                <h3>{ lang.of(&part.title) }</h3>
+                <h2>{ lang.of(&part.title) }</h2>
                 <span class="chapter-about">{ lang.of(&part.about) }</span>
                 <span class="cnt">{ progress_in(part.lessons.iter(), learner, lang) }</span>
             </summary>
-            <ol>{ for filter.lessons(part).map(row) }</ol>
+            <ol>{ for part.lessons.iter().zip(1..).map(row) }</ol>
         </details>
     }
 }
@@ -336,24 +293,5 @@ pub(super) fn lesson(
             }
         }
         None => html! { <span class="row unwritten">{ name }</span> },
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_filter_wants_every_word_in_either_language() {
-        let list = "## Time / 时间\n\n- [Logical clocks / 逻辑时钟](a/en.md)\n- [Redis locks / Redis 锁](b/en.md)\n";
-        let curriculum = Summary::parse(list, "SUMMARY.md").unwrap();
-        let found = |query: &str| {
-            let filter = Filter::new(query);
-            Vec::from_iter(filter.lessons(&curriculum.parts[0]).map(|it| it.1))
-        };
-        assert_eq!(found(" "), [1, 2]);
-        assert_eq!(found("LOCK"), [2]);
-        assert_eq!(found("时钟 time"), [1]);
-        assert!(found("redis clocks").is_empty());
     }
 }

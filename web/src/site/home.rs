@@ -45,7 +45,7 @@ pub(crate) fn HomeView(HomeViewProps { page, swatches }: &HomeViewProps) -> Html
                     { curriculum::section(page, swatches, &learner) }
                 } else {
                     { introduction(page, &learner, &choose) }
-                    { six::view(page, &choose) }
+                    { six::view(page, &learner, &choose) }
                     { six::next_steps(page) }
                     { tracks::view(page, &learner, &choose) }
                     { tools::row(page) }
@@ -84,9 +84,9 @@ fn introduction(page: &Page, learner: &Learner, choose: &Callback<Option<String>
         <RaftDemo page={page.clone()} is_primary={is_newcomer(learner)} ways={calls_to_action(page, learner, choose)}>
             <h1>{ "Lockstep" }</h1>
             <p class="promise">{ page.lang.say(
-                html! { { "Learn distributed systems by breaking them. These five Raft nodes have elected a leader. Kill it." } },
+                html! { { "Interactive lessons on distributed systems, which you learn by breaking them. Try it on these five Raft servers." } },
                 // Chinese may wrap between any two characters, so keep each clause whole where it fits.
-                html! { <><span>{ "亲手弄坏分布式系统，" }</span><span>{ "从中学懂它们。" }</span><span>{ "五个 Raft 节点选出了领导者：" }</span><span>{ "让它宕机试试。" }</span></> },
+                html! { <><span>{ "分布式系统的交互式课程：" }</span><span>{ "亲手弄坏，从中学懂。" }</span><span>{ "先拿这五台 Raft 服务器试试。" }</span></> },
             ) }</p>
         </RaftDemo>
     }
@@ -154,8 +154,11 @@ fn calls_to_action(page: &Page, learner: &Learner, choose: &Callback<Option<Stri
         let follow = first_track.map(|track| tracks::follow(track, choose));
         // For a newcomer, the solid button is the one that the text asks for: it kills the leader.
         let class = if is_new { "btn" } else { "btn solid" };
-        let title = first_track.map_or(&listed.title, |track| &track.title);
-        Some(html! { <a {class} {href} onclick={follow.clone()} onauxclick={follow}>{ verb }{ lang.of(title) }</a> })
+        let words = match first_track {
+            Some(_) => lang.say("Start the first lesson", "开始第一课").to_owned(),
+            None => [verb, lang.of(&listed.title)].concat(),
+        };
+        Some(html! { <a {class} {href} onclick={follow.clone()} onauxclick={follow}>{ words }</a> })
     });
     html! {
         <>

@@ -121,7 +121,7 @@ fn end_of_the_hour(page: &Page, sitting: &Sitting) -> Html {
     };
     html! {
         <main class="terms hour">
-            <h1>{ lang.say("The hour is done", "这一小时学完了") }</h1>
+            <h1>{ lang.say("One case of each algorithm", "每个算法各一道题") }</h1>
             <p class="lead">{ lesson::say!(
                 lang,
                 "You solved {solved} of the 6 cases. Now see the six algorithms work together, and find the one with a bug.",

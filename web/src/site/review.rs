@@ -59,13 +59,13 @@ pub(crate) fn ReviewPage(ReviewPageProps { page, catalogue }: &ReviewPageProps) 
                     if !finished.0.is_empty() { { results(page, catalogue, &finished) } }
                     if keeps_nothing {
                         <p class="about-work">{ lang.say(
-                            "This browser stores nothing for this site, so no question can become due. You can still practise.",
-                            "这个浏览器不为本站保存任何内容，所以不会有到期的题目。你仍然可以按章练习。",
+                            "This browser stores nothing for this site, so no question can become due. You can still review a chapter.",
+                            "这个浏览器不为本站保存任何内容，所以不会有到期的题目。你仍然可以按章复习。",
                         ) }</p>
                     } else if !learner.schedules.is_empty() {
                         { due_section(page, catalogue, &learner) }
                     }
-                    <h2>{ lang.say("Practise a chapter", "按章练习") }</h2>
+                    <h2>{ lang.say("Review a chapter", "按章复习") }</h2>
                     <p>{ lang.say(
                         "Up to ten questions, from the lessons that you have begun, or else from the whole chapter.",
                         "每次最多十道题，出自你学过的课；如果这一章还没学过，就出自整章。",

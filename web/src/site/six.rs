@@ -1,19 +1,21 @@
 //! The six core algorithms on the home page: a card each, with a picture from its lessons and one sentence.
 
-use lesson::{Lang, Summary, SummaryEntry, Track};
-use shell::practice::{KINDS, PATH};
+use lesson::{Lang, Summary, SummaryEntry, Track, say};
+use shell::practice::one_of_each;
 use shell::{
     ALGORITHM_NAMES, ALGORITHM_PATHS, CORE_LESSONS, CORE_TRACK, HOUR_TRACK, Page, SYSTEM_LESSON,
-    example_path, taught_by,
+    taught_by,
 };
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::card_picture::CardPicture;
+use super::learner::Learner;
 use super::tools::{self, Tool};
 use super::tracks;
-use crate::page::{RAFT_PATH, card_film_path, card_picture_path, lesson_path, playground_path};
+use crate::components::{Icon, ProgressState, Tone, chip};
+use crate::page::{RAFT_PATH, card_film_path, card_picture_path, lesson_path};
 
 /// A core algorithm. Each text is in English and in Chinese.
 struct Algorithm {
@@ -133,94 +135,86 @@ pub(crate) fn pictures(curriculum: &Summary) -> impl Iterator<Item = (&'static s
 }
 
 /// The section. `choose` is called with the track's id when you follow a card.
-pub(super) fn view(page: &Page, choose: &Callback<Option<String>>) -> Html {
+pub(super) fn view(page: &Page, learner: &Learner, choose: &Callback<Option<String>>) -> Html {
     let Some(track) = track(&page.summary) else {
         return html! {};
     };
     let lang = page.lang;
     let follow = tracks::follow(track, choose);
+    let states = CORE_LESSONS.map(|[first, _]| {
+        learner
+            .progress
+            .get(first)
+            .copied()
+            .unwrap_or_default()
+            .state()
+    });
     let card = |index: usize| {
-        let ([first, build], kind) = (CORE_LESSONS[index], &KINDS[2 * index]);
-        let name = name(index, lang);
-        let link = |path: &str, label: &str| {
-            html! { <a href={page.link(path)}>{ label }<span class="vh">{ lang.say(": ", "：") }{ name }</span></a> }
+        let ([first, _], name) = (CORE_LESSONS[index], name(index, lang));
+        let mark = match states[index] {
+            ProgressState::Done => chip(Tone::Ok, Some(Icon::Check), states[index].words(lang)),
+            ProgressState::UnderWay => chip(Tone::Plain, None, states[index].words(lang)),
+            ProgressState::NotBegun => Html::default(),
         };
         html! {
             <div class="algorithm">
                 <a href={page.link(&lesson_path(first))} onclick={follow.clone()} onauxclick={follow.clone()}>
                     <CardPicture still={page.link(&card_picture_path(first))} film={page.link(&card_film_path(first))} />
                     <h3>{ name }</h3>
+                    { mark }
                 </a>
                 <p>{ idea(index, lang) }</p>
                 <p class="algorithm-links">
-                    { link(ALGORITHM_PATHS[index], lang.say("Overview", "总览")) }
-                    { link(&playground_path(kind.world), lang.say("Play", "演练")) }
-                    { link(&kind.path(), lang.say("Practise", "练习")) }
-                    { link(&lesson_path(build), lang.say("Build it", "动手实现")) }
+                    <a href={page.link(ALGORITHM_PATHS[index])}>{ say!(lang, "More on {name}", "{name}：更多内容") }</a>
                 </p>
             </div>
         }
     };
+    let done = states
+        .iter()
+        .filter(|it| **it == ProgressState::Done)
+        .count();
     html! {
         <section class="six" aria-labelledby="six">
-            <h2 id="six">{ lang.of(&track.title) }</h2>
-            <p>{ lang.say("Each takes ten minutes, needs no other lesson, and works on a phone.", "每个十分钟，不需要先修课，用手机也能学完。") }
-                { lang.say(" Then ", "学完再做") }<a href={page.link(PATH)}>{ lang.say("practise on new cases", "新生成的练习题") }</a>{ lang.say(".", "。") }</p>
+            <h2 id="six">{ lang.say("Start with these six", "从这六个算法开始") }</h2>
+            <p>
+                if done == states.len() {
+                    <b>{ lang.say("You have finished all six. ", "六个都学完了。") }</b>
+                    <a href={page.link(&one_of_each().path(&page.summary))}>{ lang.say("Test yourself on one case of each.", "每个算法做一道题，检验一下。") }</a>
+                } else {
+                    if done > 0 { <b>{ say!(lang, "{done} of 6 done. ", "已完成 {done}/6。") }</b> }
+                    { lang.say("Each takes ten minutes, needs no other lesson, and works on a phone.", "每个十分钟，不需要先修课，用手机也能学完。") }
+                }
+            </p>
             <div>{ for (0..ALL.len()).map(card) }</div>
         </section>
     }
 }
 
-/// The section that shows what follows the six: the search engine, and the workbench.
+/// The section that shows what follows the six.
 pub(super) fn next_steps(page: &Page) -> Html {
-    html! { <div class="next-steps-row">{ search_engine(page) }{ workbench(page) }</div> }
-}
-
-fn search_engine(page: &Page) -> Html {
     let lang = page.lang;
-    html! {
-        <section class="together" aria-labelledby="together">
-            <a href={page.link(&lesson_path(SYSTEM_LESSON))}>
-                <img loading="lazy" src={page.link(&example_path("crawler"))} alt="" />
-                <h2 id="together">{ lang.say("See all six in a search engine", "看六个算法组成搜索引擎") }</h2>
-            </a>
-            <p>
-                { lang.say(
-                    "Follow an edit from a web page to the search results, and find the part with a bug. Or ",
-                    "跟着一次修改从网页走到搜索结果，再找出有 bug 的组件。也可以",
-                ) }
-                <a href={page.link(&playground_path("crawler"))}>{ lang.say("break it yourself", "亲手弄坏它") }</a>{ lang.say(".", "。") }
-            </p>
-        </section>
-    }
-}
-
-/// `docs/screenshots.mjs` records its pictures.
-fn workbench(page: &Page) -> Html {
-    let lang = page.lang;
-    let href = page.link(&lesson_path("build-timers"));
-    let alt = lang.say(
-        "The workbench: Go code with its values, beside a drawing of its timing wheel",
-        "工作台：一边是 Go 代码和变量的值，一边是据此画出的时间轮",
-    );
-    let picture = |theme: &'static str| {
-        let src = format!(
-            "{}recorded-workbench-{theme}-{}.png",
-            page.to_root(),
-            lang.tag()
-        );
-        html! { <img data-for={theme} loading="lazy" {src} {alt} width="1200" height="630" /> }
+    let card = |lesson: &str, title: &str, about: &str| {
+        html! {
+            <div class="tool-card">
+                <h3><a href={page.link(&lesson_path(lesson))}>{ title }</a></h3>
+                <p>{ about }</p>
+            </div>
+        }
     };
     html! {
-        <section class="write-it" aria-labelledby="write-it">
-            <a {href}>
-                { for ["light", "dark"].map(picture) }
-                <h2 id="write-it">{ lang.say("Then write them in Go", "再用 Go 亲手写一遍") }</h2>
-            </a>
-            <p>{ lang.say(
-                "The workbench runs your code in the browser, and draws your own data as you step through it. If a check fails, you get a small case that shows why.",
-                "工作台在浏览器里运行你的代码，你单步执行，它就画出你自己的数据结构。检查没通过时，它会给出一个能说明原因的小用例。",
-            ) }</p>
+        <section class="own-tools" aria-labelledby="after-six">
+            <h2 id="after-six">{ lang.say("After the six", "学完之后") }</h2>
+            <div>
+                { card(SYSTEM_LESSON, lang.say("See all six in a search engine", "看六个算法组成搜索引擎"), lang.say(
+                    "Follow an edit from a web page to the search results, and find the part with a bug.",
+                    "跟着一次修改从网页走到搜索结果，再找出有 bug 的组件。",
+                )) }
+                { card(CORE_LESSONS[3][1], lang.say("Write a timing wheel in Go", "用 Go 亲手写一个时间轮"), lang.say(
+                    "Your code runs in the browser, and its data is drawn as you step through it. Each of the six has such a lesson.",
+                    "你的代码在浏览器里运行，单步执行时会画出它的数据结构。六个算法各有这样一课。",
+                )) }
+            </div>
         </section>
     }
 }

@@ -1,8 +1,8 @@
-//! The experiments below a lesson: real bugs, the same run with one setting changed, a thousand seeds, and trace files.
+//! The tools of Raft's playground: real bugs, the same run with one setting changed, a thousand seeds, and trace files.
 
 use lesson::World;
 use raft_world::raft::RaftWorld;
-use shell::{Page, Route, WorkshopInput, playground_experiment};
+use shell::{Page, WorkshopInput, playground_experiment};
 use yew::prelude::*;
 
 mod cases;
@@ -14,25 +14,21 @@ use trace_file::TraceOpener;
 
 /// Renders a section per experiment.
 pub(crate) fn draw(workshop: &WorkshopInput<RaftWorld>) -> Html {
-    // The playground has its controls instead.
-    if matches!(workshop.page.place, Route::Playground { .. }) {
-        return html! {};
-    }
     let lang = workshop.page.lang;
     let start = variants::start(workshop.branch, workshop.position);
     let variants = start.map_or_else(Vec::new, |(at, setup)| {
         variants::of(workshop.branch, at, setup)
     });
     html! {
-        <section class="workshop no-print" aria-labelledby="workshop-name">
-            <h2 id="workshop-name">{ lang.say("Keep experimenting", "继续试验") }</h2>
-            { cases::draw(&cases::of(&workshop.page.place), &workshop.open, lang) }
+        <details class="workshop folded needs-script no-print">
+            <summary>{ lang.say("Compare settings, or replay a real bug", "比较不同的设置，或者重放真实的缺陷") }</summary>
             { variants::draw(&variants, &workshop.vary, lang) }
             if let Some(start) = start.map(|(_, setup)| variants::random_start(setup)) {
                 { many_seeds(&start, workshop.page) }
             }
+            <cases::Cases page={workshop.page.clone()} open={workshop.open.clone()} />
             <TraceOpener {lang} open={workshop.open.clone()} />
-        </section>
+        </details>
     }
 }
 

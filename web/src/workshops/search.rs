@@ -1,9 +1,8 @@
-//! The experiment below a lesson, and in the playground: indexes and searches the learner's own text, pasted or from a file.
+//! The playground's tool: indexes and searches the learner's own text, pasted or from a file.
 
 use charts::grouped;
-use lesson::Block;
 use postings_world::search::{Command, Format, SearchWorld, TEXT_MAX};
-use shell::{Route, WorkshopInput, confirm};
+use shell::{WorkshopInput, confirm};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -16,41 +15,17 @@ const NAME: &str = "mine";
 /// Renders the text area and the search form.
 pub(crate) fn draw(workshop: &WorkshopInput<SearchWorld>) -> Html {
     let lang = workshop.page.lang;
-    let is_playground = matches!(workshop.page.place, Route::Playground { .. });
-    if !is_playground && !searches_texts(&workshop.page.place) {
-        return html! {};
-    }
     let log = &workshop.branch.log()[..workshop.position];
     let is_there = log.iter().any(|entry| {
         matches!(&entry.command, Command::Text { name, .. } | Command::Records { name, .. } if name == NAME)
             && entry.outcome.is_ok()
     });
-    let form = html! { <CustomText {lang} {is_there} act={workshop.act.clone()} /> };
-    if is_playground {
-        return html! {
-            <details class="workshop own-documents needs-script no-print">
-                <summary>{ lang.say("Add your documents", "添加自己的文档") }</summary>
-                { form }
-            </details>
-        };
-    }
     html! {
-        <section class="workshop no-print" aria-labelledby="workshop-name">
-            <h2 id="workshop-name">{ lang.say("Keep experimenting", "继续试验") }</h2>
-            { form }
-        </section>
+        <details class="workshop folded needs-script no-print">
+            <summary>{ lang.say("Add your documents", "添加自己的文档") }</summary>
+            <CustomText {lang} {is_there} act={workshop.act.clone()} />
+        </details>
     }
-}
-
-/// Whether a lesson searches texts. The experiment is of no use in a lesson about lists of numbers.
-fn searches_texts(position: &Route) -> bool {
-    let Route::Lesson { lesson } = position else {
-        return false;
-    };
-    lesson.blocks.iter().any(|block| match block {
-        Block::Cell(cell) => cell.input.lines().any(|line| line.starts_with("find ")),
-        _ => false,
-    })
 }
 
 /// Properties of [`CustomText`].
@@ -274,25 +249,6 @@ fn refused(why: TextError, lang: Lang) -> String {
 mod tests {
     use super::*;
     use lesson::World;
-
-    #[test]
-    fn a_text_of_ones_own_is_offered_where_texts_are_searched() {
-        for (id, is_offered) in [
-            ("phrase-queries", true),
-            ("phrases", true),
-            ("refresh", true),
-            ("galloping", false),
-            ("sql-to-dsl", false),
-        ] {
-            let path = format!("{}/lessons/{id}/en.md", env!("LOCKSTEP_ROOT"));
-            let text = std::fs::read_to_string(path).expect("the lesson is there");
-            let lesson = lesson::Lesson::parse(&text, id).expect("the lesson's test reads it");
-            let position = Route::Lesson {
-                lesson: lesson.into(),
-            };
-            assert_eq!(searches_texts(&position), is_offered, "{id}");
-        }
-    }
 
     #[test]
     fn any_text_becomes_one_command_that_reads_back() {

@@ -88,8 +88,8 @@ fn start(job: &Job, find: Find, lang: Lang) -> (Run, Option<Session>) {
     if job.program.len().max(calls.len()) > PROGRAM_MAX {
         let most = PROGRAM_MAX / 1_000;
         let problem = say!(
-            "The workbench runs at most {most} KB of code, and as much of calls.",
-            "工作台最多运行 {most} KB 的代码和同样长的调用。"
+            "The editor runs at most {most} KB of code, and as much of calls.",
+            "编辑器最多运行 {most} KB 的代码和同样长的调用。"
         );
         return refusal(calls, problem);
     }

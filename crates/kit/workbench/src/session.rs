@@ -248,8 +248,8 @@ impl Session {
             )),
             End::Stopped => Some(say!(
                 lang,
-                "The workbench stopped these calls{place}, after {millions} million instructions. Either a loop never ends, or the calls are too long.",
-                "执行 {millions}00 万条指令后，工作台{place}终止了这些调用。要么有循环永远不会结束，要么这些调用太长。"
+                "The editor stopped these calls{place}, after {millions} million instructions. Either a loop never ends, or the calls are too long.",
+                "执行 {millions}00 万条指令后，编辑器{place}终止了这些调用。要么有循环永远不会结束，要么这些调用太长。"
             )),
         };
         let recorded = self.trace.steps.len() - usize::from(ending.is_some() && step.is_some());

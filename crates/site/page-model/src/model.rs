@@ -61,6 +61,8 @@ pub struct Model {
     boards: Vec<board::Board>,
     choice: Option<playground_goals::Choice>,
     state_goals: goals::StateGoals,
+    /// Whether a playground's clock may start by itself, which it may not with reduced motion.
+    allows_running: bool,
     practice: Option<Practice>,
     download: Option<Download>,
     /// The effects of the event in progress.
@@ -94,6 +96,7 @@ impl Model {
             boards: Vec::new(),
             choice: None,
             state_goals: Default::default(),
+            allows_running: false,
             practice,
             download: None,
             effects: Vec::new(),
@@ -138,6 +141,12 @@ impl Model {
             FigureEvent::Judge => Change::Frame,
             _ => Change::Page,
         };
+        if matches!(
+            event,
+            FigureEvent::Point(_) | FigureEvent::Touch(_) | FigureEvent::Slide(_)
+        ) {
+            self.enter_game();
+        }
         let mut cue = Some(Cue::End);
         match event {
             FigureEvent::Point(object) => return self.point(object),

@@ -202,7 +202,7 @@ pub fn site_name(summary: &Summary, lang: Lang) -> &str {
 pub fn laboratories_title(summary: &Summary, lang: Lang) -> &'static str {
     match summary.course {
         Some(_) => lang.say("Playgrounds", "演练场"),
-        None => lang.say("Tools and laboratories", "工具与实验室"),
+        None => lang.say("Laboratories", "实验室"),
     }
 }
 

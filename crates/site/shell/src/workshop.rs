@@ -1,4 +1,4 @@
-//! A world's workshop, shown below its lessons: experiments that produce runs, and files that open as runs.
+//! A world's workshop, shown in its playground: experiments that produce runs, and files that open as runs.
 
 use lesson::{Branch, World};
 pub use page_model::{RunScript, Variation};

@@ -72,7 +72,8 @@ pub fn kit(world: &str, book: &Book, lang: Lang) -> Kit {
 
 fn caption(subject: &str, lang: Lang) -> String {
     let [en, zh] = CAPTION;
-    lesson::say!(lang, "{subject}: {en}", "{subject}：{zh}")
+    // With a colon, a subject such as `etcd` would read as a key.
+    lesson::say!(lang, "{subject} ({en})", "{subject}：{zh}")
 }
 
 /// The panel that a playground shows after some commands.

@@ -2,7 +2,6 @@
 //!
 //! ```text
 //!   the ring        the nodes and their messages at the current tick; each node is a button
-//!   the timeline    the same run from its beginning, with a needle for rewinding
 //!   the button      kills the leader, or restarts a node when too few are left
 //! ```
 //! Nothing is scripted: the nodes run [`raft`], as in the lessons. Time passes when you arrive, and
@@ -12,25 +11,19 @@ mod cluster;
 mod run;
 
 mod ring;
-mod timeline;
 
 use gloo::timers::callback::Interval;
 use raft::NodeId;
 use shell::travel::{allows_motion, is_in_view};
-use shell::{Page, pass_moves};
-use web_sys::{HtmlElement, PointerEvent};
-use yew::html::Scope;
+use shell::{Page, has_playground_work, pass_moves};
 use yew::prelude::*;
 
 use crate::components::{Icon, icon};
-use crate::page::{lesson_path, playground_path};
+use crate::page::playground_path;
 use crate::strings::Lang;
 use cluster::NODES;
 use ring::ring;
 use run::{ClusterStatus, Run};
-
-/// The lesson that explains the picture.
-const DEMO_LESSON: &str = "new-leader";
 
 /// The world of the playground that it continues into.
 const WORLD: &str = "raft";
@@ -41,10 +34,8 @@ const TICK_MS: u32 = 40;
 const PLAY_TICKS: usize = 150;
 /// The number of ticks that it runs for when you arrive: half a minute, which spares a battery.
 const ARRIVAL_TICKS: usize = 750;
-/// A run with more ticks restarts at the next action, because its timeline would be illegible.
+/// A run with more ticks restarts at the next action, so that its history stays small.
 const MAX_TICKS: usize = 5_000;
-/// The number of ticks that Page Up and Page Down move by.
-const PAGE_TICKS: usize = 25;
 
 /// Properties of [`RaftDemo`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -69,7 +60,8 @@ pub(crate) struct RaftDemo {
     until: usize,
     /// Whether the page is hydrated and so accepts input.
     alive: bool,
-    timeline: NodeRef,
+    /// Whether the playground has the learner's work, which this run does not replace.
+    has_work: bool,
 }
 
 pub(crate) enum DemoMessage {
@@ -78,7 +70,6 @@ pub(crate) enum DemoMessage {
     Toggle(NodeId),
     Play,
     Tick,
-    Seek(usize),
 }
 
 impl Component for RaftDemo {
@@ -92,7 +83,7 @@ impl Component for RaftDemo {
             clock: None,
             until: 0,
             alive: false,
-            timeline: NodeRef::default(),
+            has_work: false,
         }
     }
 
@@ -106,6 +97,7 @@ impl Component for RaftDemo {
         match ask {
             DemoMessage::Hydrated => {
                 self.alive = true;
+                self.has_work = has_playground_work(WORLD);
                 if allows_motion() {
                     self.until = self.at + ARRIVAL_TICKS;
                     self.play(ctx);
@@ -115,7 +107,7 @@ impl Component for RaftDemo {
                 if self.at > MAX_TICKS {
                     (self.run, self.at) = (Run::opening(), Run::OPENING);
                 }
-                self.run.toggle(self.at, id);
+                self.run.toggle(id);
                 self.until = self.at;
                 self.play(ctx);
             }
@@ -124,18 +116,10 @@ impl Component for RaftDemo {
                 self.until = self.at + PLAY_TICKS;
                 self.play(ctx);
             }
-            DemoMessage::Tick if !is_in_view(".hero") && !is_in_view(".home-timeline") => {
+            DemoMessage::Tick if !is_in_view(".hero") => {
                 return false;
             }
             DemoMessage::Tick => self.advance(),
-            DemoMessage::Seek(at) => {
-                // Stepping past the end simulates new ticks.
-                while at > self.run.last() && at <= self.at + PAGE_TICKS {
-                    self.run.step();
-                }
-                self.at = at.min(self.run.last());
-                self.clock = None;
-            }
         }
         true
     }
@@ -151,36 +135,25 @@ impl Component for RaftDemo {
         let message = self.status_text(lang);
         let toggle = link.callback(DemoMessage::Toggle);
         html! {
-            <>
-                <div class="hero">
-                    <div class="promised">{ children.clone() }</div>
-                    <div class="sheet">
-                        { ring(lang, &self.run, self.at, message.clone(), self.alive.then_some(&toggle)) }
-                        <p class="description-line" role="status">{ message.clone() }</p>
-                        <button class="btn text small demo-clock needs-script" type="button" onclick={link.callback(|_| DemoMessage::Play)}>
-                            if self.clock.is_some() {
-                                { icon(Icon::Pause) }{ lang.say("Pause", "暂停") }
-                            } else {
-                                { icon(Icon::Play) }{ lang.say("Run the clock", "让时间走") }
-                            }
-                        </button>
-                        { self.playground_link(page) }
-                    </div>
-                    <div class="cta">
-                        { self.button(lang, &toggle, *is_primary) }
-                        { ways.clone() }
-                    </div>
+            <div class="hero">
+                <div class="promised">{ children.clone() }</div>
+                <div class="sheet">
+                    { ring(lang, &self.run, self.at, message.clone(), self.alive.then_some(&toggle)) }
+                    <p class="description-line" role="status">{ message }</p>
+                    <button class="btn text small demo-clock needs-script" type="button" onclick={link.callback(|_| DemoMessage::Play)}>
+                        if self.clock.is_some() {
+                            { icon(Icon::Pause) }{ lang.say("Pause", "暂停") }
+                        } else {
+                            { icon(Icon::Play) }{ lang.say("Run the clock", "让时间走") }
+                        }
+                    </button>
+                    { self.playground_link(page) }
                 </div>
-                { self.timeline(lang, link, message) }
-                <div class="act">
-                    <p class="how">{ lang.say(
-                        "Click a node to kill or restart it; drag the playhead to rewind. Each line is a node: double for the leader, \
-                         dashed for a candidate. This is Raft, the consensus algorithm behind etcd and Kubernetes, running in your browser.",
-                        "点任意一个节点，可以让它宕机或重新启动；拖动指针可以回到过去。每根线是一个节点：双线表示它是领导者，虚线表示它在拉票。\
-                         这就是 etcd 和 Kubernetes 背后的 Raft 算法，正在你的浏览器里运行。",
-                    ) }{ lang.say(" ", "") }<a href={page.link(&lesson_path(DEMO_LESSON))}>{ lang.say("Why can a term never have two leaders?", "为什么一个任期不会有两个领导者？") }</a></p>
+                <div class="cta">
+                    { self.button(lang, &toggle, *is_primary) }
+                    { ways.clone() }
                 </div>
-            </>
+            </div>
         }
     }
 }
@@ -188,7 +161,7 @@ impl Component for RaftDemo {
 impl RaftDemo {
     fn play(&mut self, ctx: &Context<Self>) {
         if !allows_motion() {
-            // Jump straight to the outcome; the needle can still step through it.
+            // Jump straight to the outcome.
             self.advance();
             while !self.is_over() {
                 self.advance();
@@ -201,20 +174,18 @@ impl RaftDemo {
         }));
     }
 
-    /// Advances by one tick, simulating a new one at the end of the history.
+    /// Simulates one more tick.
     fn advance(&mut self) {
-        if self.at == self.run.last() {
-            self.run.step();
-        }
+        self.run.step();
         self.at += 1;
         if self.is_over() {
             self.clock = None;
         }
     }
 
-    /// Whether playback should stop: it is at the end of the history, and the last action has played out.
+    /// Whether playback should stop: the last action has played out.
     fn is_over(&self) -> bool {
-        self.at >= self.until && self.at == self.run.last() && self.run.has_settled(self.at)
+        self.at >= self.until && self.run.has_settled(self.at)
     }
 
     /// The link that goes on in the playground, with the same nodes down and the same leader.
@@ -223,7 +194,11 @@ impl RaftDemo {
         let pass = Callback::from(move |_: MouseEvent| pass_moves(WORLD, &moves));
         html! {
             <a class="demo-playground" href={page.link(&playground_path(WORLD))} onclick={pass.clone()} onauxclick={pass}>
-                { page.lang.say("Continue in the playground", "到演练场里继续") }
+                if self.has_work {
+                    { page.lang.say("Open your run in the playground", "打开你在演练场里的运行") }
+                } else {
+                    { page.lang.say("Continue in the playground", "到演练场里继续") }
+                }
             </a>
         }
     }
@@ -292,56 +267,5 @@ impl RaftDemo {
             ),
         };
         words.into()
-    }
-
-    /// The timeline as a slider: by pointer, by arrow keys, by page keys a second at a time.
-    fn timeline(&self, lang: Lang, link: &Scope<Self>, label: AttrValue) -> Html {
-        let at = self.at;
-        let seconds = at as f64 * f64::from(TICK_MS) / 1000.0;
-        let label = lang.say(
-            format!("{seconds:.2} s: {label}"),
-            format!("{seconds:.2} 秒：{label}"),
-        );
-        let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
-            let to = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => at.saturating_sub(1),
-                "ArrowRight" | "ArrowUp" => at + 1,
-                "PageDown" => at.saturating_sub(PAGE_TICKS),
-                "PageUp" => at + PAGE_TICKS,
-                "Home" => 0,
-                "End" => usize::MAX,
-                _ => return None,
-            };
-            event.prevent_default();
-            Some(DemoMessage::Seek(to))
-        });
-        let (timeline, width, last) = (
-            self.timeline.clone(),
-            timeline::width(&self.run),
-            self.run.last(),
-        );
-        let point = link.batch_callback(move |event: PointerEvent| {
-            let timeline = timeline.cast::<HtmlElement>()?;
-            if event.buttons() == 0 {
-                return None;
-            }
-            if event.type_() == "pointerdown" {
-                // Capture fails if the pointer is already gone; the drag then just ends at the edge.
-                let _ = timeline.set_pointer_capture(event.pointer_id());
-            }
-            let rect = timeline.get_bounding_client_rect();
-            let share = (f64::from(event.client_x()) - rect.left()) / rect.width();
-            let at = (share.max(0.0) * width as f64).round() as usize;
-            Some(DemoMessage::Seek(at.min(last)))
-        });
-        html! {
-            <div class="home-timeline" role="slider" tabindex="0" {onkeydown}
-                aria-label={lang.say("Timeline of the picture above", "上图的时间线")}
-                aria-valuemin="0" aria-valuemax={self.run.last().to_string()} aria-valuenow={at.to_string()} aria-valuetext={label}>
-                <div class="timeline" ref={self.timeline.clone()} onpointerdown={point.clone()} onpointermove={point}>
-                    { timeline::draw(lang, &self.run, at) }
-                </div>
-            </div>
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! The ring: five nodes, their election timers, and the messages in flight at one tick.
 //!
-//! Drawn as on the Raft stage: a leader is solid and has a second ring, a candidate a dashed one, and a node that is down is
+//! Drawn as on the Raft stage: a leader is solid and has a crown, a candidate a dashed one, and a node that is down is
 //! hatched. The arc around a node is the rest of its election timeout. Here all arcs share one scale, so the shortest
 //! expires first.
 
@@ -35,7 +35,7 @@ pub(crate) fn ring(
 ) -> Html {
     let nodes = run.nodes(at);
     html! {
-        <svg class="drawing" viewBox="0 0 430 336" role="group" aria-label={label}>
+        <svg class="drawing" viewBox="0 -8 430 344" role="group" aria-label={label}>
             { draw::hatch("dead") }
             <g aria-hidden="true">
                 { for (1..=NODES as NodeId).flat_map(|a| (a + 1..=NODES as NodeId).map(move |b| (a, b))).map(|(a, b)| {
@@ -151,7 +151,11 @@ fn term_class(seen: &NodeSnapshot) -> String {
 fn node_labels(lang: Lang, seen: &NodeSnapshot, id: NodeId) -> Html {
     let (x, y) = centre(id);
     // Keep labels off the links: above the upper three nodes, below the lower two.
-    let beside = if y < 200.0 { "-42" } else { "53" };
+    let beside = match seen.role {
+        _ if y >= 200.0 => "53",
+        Some(Role::Leader) => "-56",
+        _ => "-42",
+    };
     let is_up = seen.role.is_some();
     let ink = (seen.role == Some(Role::Leader)).then_some("on-leader");
     html! {
@@ -160,6 +164,7 @@ fn node_labels(lang: Lang, seen: &NodeSnapshot, id: NodeId) -> Html {
             if is_up {
                 <text class={classes!("mid", ink)} y="14">{ lang.say(format!("term {}", seen.term), format!("任期 {}", seen.term)) }</text>
             }
+            if ink.is_some() { <path class="crown" d="M-11-35L-13-48L-6-42L0-51L6-42L13-48L11-35Z" /> }
             <text class="mid halo t13" y={beside}>{ role(lang, seen) }</text>
         </g>
     }

@@ -1,7 +1,4 @@
 //! The history so far: a snapshot of the nodes at every tick, and the user's actions.
-//!
-//! Acting at a past tick replays the run from the start up to that tick and discards the rest. The simulation is
-//! deterministic, so the past looks the same afterwards.
 
 use raft::{NodeId, Role};
 
@@ -72,22 +69,9 @@ impl Run {
         self.moments.push(self.cluster.snapshots());
     }
 
-    /// Kills or restarts a node at tick `at`, discarding all later ticks.
-    pub(crate) fn toggle(&mut self, at: usize, id: NodeId) {
-        if at < self.last() {
-            let acts = std::mem::take(&mut self.acts);
-            self.cluster = Cluster::new();
-            self.moments.truncate(at + 1);
-            for moment in 0..=at {
-                if moment > 0 {
-                    self.cluster.step();
-                }
-                for &(when, id) in acts.iter().filter(|(when, _)| *when == moment) {
-                    self.cluster.toggle(id);
-                    self.acts.push((when, id));
-                }
-            }
-        }
+    /// Kills or restarts a node.
+    pub(crate) fn toggle(&mut self, id: NodeId) {
+        let at = self.last();
         self.cluster.toggle(id);
         self.acts.push((at, id));
         self.moments[at] = self.cluster.snapshots();
@@ -200,39 +184,17 @@ mod tests {
         let mut run = Run::opening();
         for _ in 0..2 {
             let (killed, at) = (leader(&run), run.last());
-            run.toggle(at, killed);
+            run.toggle(killed);
             after(&mut run);
             assert_ne!(leader(&run), killed);
             assert!(run.last() - at < 250, "{} moments", run.last() - at);
         }
         let killed = leader(&run);
-        run.toggle(run.last(), killed);
+        run.toggle(killed);
         assert_eq!(after(&mut run), ClusterStatus::NoQuorum { up: 2 });
         let nodes = run.nodes(run.last());
         assert!(nodes.iter().all(|node| node.role != Some(Role::Leader)));
-        run.toggle(run.last(), killed);
+        run.toggle(killed);
         assert_matches!(after(&mut run), ClusterStatus::HasLeader { .. });
-    }
-
-    #[test]
-    fn acting_in_the_past_leaves_what_was_before_as_it_was() {
-        let mut run = Run::opening();
-        let first = leader(&run);
-        run.toggle(run.last(), first);
-        after(&mut run);
-        let (moments, flights) = (run.moments.clone(), run.flights().to_vec());
-        let at = run.last() - 30;
-        run.toggle(at, first);
-        assert_eq!(run.last(), at);
-        assert_eq!(run.moments[..at], moments[..at]);
-        let before = |flights: &[SentMessage]| -> Vec<SentMessage> {
-            let sent = flights.iter().filter(|flight| flight.sent <= at);
-            sent.map(|flight| SentMessage {
-                lost: false,
-                ..*flight
-            })
-            .collect()
-        };
-        assert_eq!(before(run.flights()), before(&flights));
     }
 }

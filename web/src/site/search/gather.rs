@@ -197,8 +197,8 @@ fn laboratories() -> Entry {
     Entry {
         kind: EntryKind::Laboratory,
         path: LABORATORIES_PATH.to_owned(),
-        name: ["Tools and laboratories", "工具与实验室"].map(str::to_string),
-        text: ["All tools and laboratories.", "所有工具和实验室。"].map(str::to_string),
+        name: ["Laboratories", "实验室"].map(str::to_string),
+        text: ["All laboratories.", "所有实验室。"].map(str::to_string),
         also: Vec::new(),
     }
 }

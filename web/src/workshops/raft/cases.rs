@@ -1,21 +1,11 @@
 //! Bugs from real projects. Each is replayed on the stage, alone or beside the fixed run.
 
 use raft_world::raft::{CASES, Case, Symptom, invariants};
-use shell::Route;
 use yew::prelude::*;
 
+use crate::page::lesson_path;
 use crate::strings::Lang;
-use shell::RunScript;
-
-/// The cases of a page's lesson and of the lessons that replaced it.
-pub(super) fn of(route: &Route) -> Vec<&'static Case> {
-    let Route::Lesson { lesson } = route else {
-        return Vec::new();
-    };
-    let is_here =
-        |case: &&Case| lesson.id == case.lesson || lesson.became.iter().any(|id| id == case.lesson);
-    CASES.iter().filter(is_here).collect()
-}
+use shell::{Page, RunScript};
 
 /// The run of a case, positioned at its end, where the outcome is visible.
 fn run_of(case: &Case, mended: bool) -> RunScript {
@@ -31,15 +21,23 @@ fn run_of(case: &Case, mended: bool) -> RunScript {
     }
 }
 
-/// Renders the section of cases, or nothing if there are none.
-pub(super) fn draw(cases: &[&Case], open: &Callback<RunScript>, lang: Lang) -> Html {
-    let cases: Vec<Html> = cases
-        .iter()
-        .map(|case| draw_one(case, open, lang))
-        .collect();
-    if cases.is_empty() {
-        return html! {};
+#[derive(Properties)]
+pub(super) struct CasesProps {
+    pub page: Page,
+    pub open: Callback<RunScript>,
+}
+
+/// The playground renders for every beat, with a new callback that does the same.
+impl PartialEq for CasesProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.page.lang == other.page.lang
     }
+}
+
+#[component]
+pub(super) fn Cases(CasesProps { page, open }: &CasesProps) -> Html {
+    let lang = page.lang;
+    let cases = CASES.iter().map(|case| draw_one(case, open, page));
     html! {
         <section aria-labelledby="cases-name">
             <h3 id="cases-name">{ lang.say("Bugs from real projects", "真实项目中的缺陷") }</h3>
@@ -52,7 +50,8 @@ pub(super) fn draw(cases: &[&Case], open: &Callback<RunScript>, lang: Lang) -> H
     }
 }
 
-fn draw_one(case: &Case, open: &Callback<RunScript>, lang: Lang) -> Html {
+fn draw_one(case: &Case, open: &Callback<RunScript>, page: &Page) -> Html {
+    let lang = page.lang;
     let say = |[en, zh]: [&'static str; 2]| lang.say(en, zh);
     let replay = {
         let (open, run) = (open.clone(), run_of(case, false));
@@ -73,6 +72,9 @@ fn draw_one(case: &Case, open: &Callback<RunScript>, lang: Lang) -> Html {
             <p class="quiet small">{ say(case.source) }</p>
             <p>{ say(case.story) }</p>
             <p class="small">{ symptom(case.shows, lang) }</p>
+            if let Some(lesson) = page.summary.title_of(case.lesson) {
+                <p class="small"><a href={page.link(&lesson_path(case.lesson))}>{ lang.say("The lesson: ", "相关课程：") }{ lang.of(lesson) }</a></p>
+            }
             <div class="do">
                 <button type="button" class="btn" onclick={replay}>{ lang.say("Replay: ", "重放：") }<code>{ wrong }</code></button>
                 <button type="button" class="btn" onclick={compare}>{ lang.say("Compare with: ", "并排对照：") }<code>{ right }</code></button>

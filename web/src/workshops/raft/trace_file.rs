@@ -56,8 +56,8 @@ pub(super) fn TraceOpener(TraceOpenerProps { lang, open }: &TraceOpenerProps) ->
         <section aria-labelledby="trace-file-name">
             <h3 id="trace-file-name">{ lang.say("etcd-raft test files", "etcd-raft 的测试文件") }</h3>
             <p>{ lang.say(
-                "Play one of etcd-raft’s interaction tests on the stage, command by command. The file stays in your browser.",
-                "etcd-raft 交互测试的文件可以逐条命令地在舞台上播放。文件不会离开这个浏览器。",
+                "Play one of etcd-raft’s interaction tests in the picture, command by command. The file stays in your browser.",
+                "etcd-raft 交互测试的文件可以逐条命令地在图里播放。文件不会离开这个浏览器。",
             ) }</p>
             <div class="do">
                 <label class="btn file">{ lang.say("Open a test file", "打开测试文件") }<input type="file" {onchange} /></label>

@@ -76,7 +76,8 @@ fn a_table_goes_when_its_runs_change_and_comes_back_with_undo() {
     let text = TALK.replace("world: load\n", "from: first\n");
     let lesson = read(&text).unwrap().lesson;
     let plan = Plan::new(&lesson, lesson.experiments().next().unwrap().design()).unwrap();
-    let edits: [(fn(&Writer) -> Part, &str, &str, bool); 4] = [
+    type PartOf = fn(&Writer) -> Part;
+    let edits: [(PartOf, &str, &str, bool); 4] = [
         (
             |it| Part::Block(key(it, "growth")),
             "Latency",

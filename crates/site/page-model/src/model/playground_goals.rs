@@ -1,4 +1,4 @@
-//! The goals of a playground. You choose one, and it is judged on the running world after every event.
+//! The goals of a playground. All are judged on the running world after every event, and the stage shows the one that you choose.
 //!
 //! A run counts if it goes on from the opening. One that a link has brought is judged, but never kept as yours.
 
@@ -45,7 +45,7 @@ impl Model {
         self.own.page_state.lesson.is_blank() && !self.own.setup.goals.is_empty()
     }
 
-    /// The index of the goal that is judged. At first it is the easiest that you have yet to reach.
+    /// The index of the goal that is shown. At first it is the easiest that you have yet to reach.
     pub fn chosen_goal(&self) -> usize {
         let (state, mut goals) = (&self.own.page_state, self.own.setup.goals.iter());
         let chosen = self.choice.as_ref().map(|it| it.index);
@@ -134,18 +134,30 @@ impl Model {
             choice.start = Some((seed, world));
         }
         let (_, start) = choice.start.clone().expect("it has just been set");
-        let Some(judgement) = own.judge_state(&challenge, (position, start), &wording) else {
+        let Some(judgement) = own.judge_state(&challenge, (position, start.clone()), &wording)
+        else {
             return;
         };
         self.state_goals.now = Some(judgement.goals);
-        let is_own = !own.goes_on_from_link() && !own.is_untouched();
-        let is_reached = judgement.verdict.solved && is_own && !self.state_goals.is_dragged;
-        if is_reached && own.page_state.solution_of(&goal).is_none() {
-            let link = encode_text(&own.link().encode().unwrap_or_default());
-            let state = &mut self.own.page_state;
-            state.work.ever.push(goal_prefix(goal.id) + link.as_str());
-            state.work.revision += 1;
-            self.state_goals.is_just_reached = true;
+        if own.goes_on_from_link() || own.is_untouched() || self.state_goals.is_dragged {
+            return;
+        }
+        let is_met = |at: usize, goal: &PlaygroundGoal| {
+            if at == index {
+                return judgement.verdict.solved;
+            }
+            let (challenge, wording) = goal.challenge();
+            let judgement = own.judge_state(&challenge, (position, start.clone()), &wording);
+            judgement.is_some_and(|it| it.verdict.solved)
+        };
+        let goals = own.setup.goals.iter().enumerate();
+        let open = goals.filter(|(_, goal)| own.page_state.solution_of(goal).is_none());
+        for (at, goal) in Vec::from_iter(open.filter(|(at, goal)| is_met(*at, goal))) {
+            let link = encode_text(&self.own.link().encode().unwrap_or_default());
+            let work = &mut self.own.page_state.work;
+            work.ever.push(goal_prefix(goal.id) + link.as_str());
+            work.revision += 1;
+            self.state_goals.is_just_reached |= at == index;
             self.effects.push(Effect::Persist);
             self.render(Change::Page);
         }

@@ -130,6 +130,7 @@ impl Model {
 
     /// What the stage should show at a place. `None` stands for the learner's run.
     pub fn choose(&self, place: &ReadingPlace) -> Option<Figure> {
+        let place = &self.past_setup(place);
         let slot = &place.block;
         let place = ReadingPlace {
             block: self.block_in(slot),
@@ -142,7 +143,17 @@ impl Model {
         }
     }
 
+    /// At a cell that sets up a game, the reader is at the game.
+    fn past_setup(&self, place: &ReadingPlace) -> ReadingPlace {
+        let mut place = place.clone();
+        if let Some(game) = self.game_of(&place.block) {
+            (place.block, place.is_ahead) = (game.to_owned(), false);
+        }
+        place
+    }
+
     fn scroll_to(&mut self, place: &ReadingPlace, plays: bool) {
+        let place = &self.past_setup(place);
         // That scroll is no reading on, even if it ends with a later block at the reading line.
         let is_linked = |id: &str| self.figure().is_some_and(|it| it.block == id);
         if self.reader.cause == Cause::Link && place.visible.lines().any(is_linked) {
@@ -200,8 +211,9 @@ impl Model {
     /// Whether the slot on the stage shows the unchanged result of a cell, perhaps for the question below that.
     fn has_film(&self, slot: &str) -> bool {
         self.staged().is_some_and(|figure| {
-            let stands_for_cell =
-                figure.moment == Moment::Before && self.slot_of(self.own.cell_above(slot)) == slot;
+            let stands_for_cell = figure.moment == Moment::Before
+                && self.slot_of(self.own.cell_above(slot)) == slot
+                && self.staged_challenge().is_none();
             figure.changes.is_empty() && (self.shows_result() || stands_for_cell)
         })
     }
@@ -229,7 +241,7 @@ impl Model {
     }
 
     /// The number of the cell above the challenge on the stage, whose run may start far earlier.
-    pub fn cell_above_challenge(&self) -> Option<usize> {
+    fn cell_above_challenge(&self) -> Option<usize> {
         let above = self.own.cell_above(&self.staged_challenge()?);
         let mut cells = self.own.page_state.work.cells.iter();
         Some(cells.position(|cell| cell.id == above)? + 1)

@@ -56,6 +56,10 @@ impl Model {
                 self.typed.push(id.clone());
             }
             SessionEvent::Run(RunEvent::StartOver) => self.boards.clear(),
+            SessionEvent::Playground(PlaygroundEvent::Arrive(_, clock)) => {
+                self.allows_running = clock.is_running()
+            }
+            SessionEvent::Playground(PlaygroundEvent::Enter(_)) => self.resume_playground(),
             _ => {}
         }
         let is_judging = event.has(Property::Judges);
@@ -64,6 +68,7 @@ impl Model {
         self.note_effects(&event);
         match event {
             SessionEvent::Run(RunEvent::Undo) if self.can_undo() => self.undo(),
+            SessionEvent::Run(RunEvent::BackToLesson) => self.back_to_lesson(),
             SessionEvent::Cell(CellEvent::Run(cell)) => self.run_cell(cell),
             SessionEvent::Playground(PlaygroundEvent::Gesture(script, replaces)) => {
                 self.gesture(script, replaces);
@@ -143,6 +148,23 @@ impl Model {
             SessionEvent::Player(PlayerEvent::TurnAxis) => Effect::OpenTimeline,
             _ => return,
         });
+    }
+
+    /// The run goes back to where it left the lesson's, which is above an edited cell. The picture stays with that cell.
+    fn back_to_lesson(&mut self) {
+        let block = self.staged().map(|figure| figure.block);
+        self.update_own(SessionEvent::Run(RunEvent::BackToLesson));
+        let state = &self.own.page_state;
+        let is_edited = |id: &String| {
+            state
+                .work
+                .cells
+                .iter()
+                .any(|it| it.id == *id && !it.is_original())
+        };
+        if let Some(cell) = block.filter(|id| is_edited(id) && state.lesson.block(id).is_some()) {
+            self.show_for_learner(Some(Figure::of(&cell, Moment::After)));
+        }
     }
 
     /// Runs a cell, and records how long its synchronous part took.
@@ -229,6 +251,7 @@ impl Model {
             Response::Replay if has_figure => {}
             Response::Work | Response::Replay => {
                 self.show_for_learner(self.left_figure());
+                self.enter_game();
                 self.reader.cause = Cause::SavedWork;
                 self.reader.stopped_at = self.staged().map(|figure| figure.block);
             }

@@ -2,7 +2,7 @@
 //!
 //! A slot is named after its block. The opening figure has one of its own, below the lead.
 
-use lesson::{Answer, Block, Lesson, Prose};
+use lesson::{Answer, Block, Lesson, Predict, Prose, StartingPoint};
 
 use super::{Cause, Columns, Model, Showing};
 use crate::event::SessionEvent;
@@ -24,6 +24,12 @@ pub fn opening_index(lesson: &Lesson) -> usize {
     }
 }
 
+/// The first of some blocks that is neither a paragraph nor the end of a fold.
+fn after_paragraphs(blocks: &[Block]) -> Option<&Block> {
+    let is_between = |it: &&Block| matches!(it, Block::Prose(Prose::Paragraph(_) | Prose::Rule));
+    blocks.iter().find(|it| !is_between(it))
+}
+
 impl Model {
     /// The slot that has the stage while the figures are in the text.
     pub fn live_slot(&self) -> String {
@@ -35,12 +41,13 @@ impl Model {
     }
 
     /// The slot that shows a block. A cell has none of its own if that would repeat the figure
-    /// next to it: the opening above, or a question's below.
+    /// next to it: the opening above, or a question's or a game's below.
     pub fn slot_of(&self, id: &str) -> String {
         let lesson = &self.own.page_state.lesson;
         let staging = self.own.staging();
         let panels = |id: &str| staging.of(id).map(|focus| &focus.panels);
         let has_slider = staging.of(id).is_some_and(|it| it.slider.is_some());
+        let is_repeated = |question: &Predict| panels(id) == panels(&question.id) && !has_slider;
         let at = lesson.blocks.iter().position(|it| it.id() == Some(id));
         match at.map(|at| &lesson.blocks[at..]) {
             Some([Block::Cell(_), ..])
@@ -48,14 +55,59 @@ impl Model {
             {
                 OPENING
             }
-            Some([Block::Cell(_), Block::Predict(question), ..])
-                if panels(id) == panels(&question.id) && !has_slider =>
+            _ if let Some(game) = self.game_of(id) => game,
+            Some([Block::Cell(_), Block::Predict(question), ..]) if is_repeated(question) => {
+                &question.id
+            }
+            // A question that you answer by pointing needs its figure, so the paragraphs between them share that.
+            Some([Block::Cell(_), below @ ..])
+                if let Some(Block::Predict(question)) = after_paragraphs(below)
+                    && is_repeated(question)
+                    && matches!(question.answer, Answer::Point { .. }) =>
             {
                 &question.id
             }
             _ => id,
         }
         .to_owned()
+    }
+
+    /// The challenge that is played in the picture of a cell, which only sets it up. A move in the cell's own figure would not count,
+    /// so it has none, unless the learner has changed that cell or figure already.
+    pub(super) fn game_of(&self, cell: &str) -> Option<&str> {
+        let state = &self.own.page_state;
+        let blocks = &state.lesson.blocks;
+        let at = blocks.iter().position(|it| it.id() == Some(cell))?;
+        let Block::Challenge(game) = after_paragraphs(&blocks[at + 1..])? else {
+            return None;
+        };
+        let starts_there = match &game.from {
+            StartingPoint::Start => false,
+            StartingPoint::Cell(id) => id == cell,
+            StartingPoint::Here => true,
+        };
+        let is_untouched = state
+            .work
+            .cells
+            .iter()
+            .any(|it| it.id == cell && it.is_original())
+            && state
+                .changes_of(&Figure::of(cell, Moment::After))
+                .is_empty();
+        let is_game = self.own.staging().of(&game.id)?.is_played_in_picture();
+        (is_game && starts_there && is_untouched && !state.is_embedded).then_some(&game.id)
+    }
+
+    /// Goes from the picture of a cell that sets up a game to that game.
+    pub(super) fn enter_game(&mut self) {
+        let staged = self
+            .staged()
+            .filter(|it| it.branch.is_none() && !self.shows_link());
+        let game = staged.and_then(|it| self.game_of(&it.block).map(str::to_owned));
+        if let Some(game) = game {
+            self.show_for_learner(self.figure_of(&game, Moment::After));
+            self.enter_staged_slot();
+        }
     }
 
     /// Whether a question's figure would repeat that of the cell above. Its slot then has only the

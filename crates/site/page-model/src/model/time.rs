@@ -216,8 +216,18 @@ impl Model {
         }
     }
 
+    /// Lets the next move start the clock of a playground that has opened saved work or a link.
+    pub(super) fn resume_playground(&mut self) {
+        let is_paced = self.own.setup.pace.is_some() && self.own.is_by_hand();
+        let clock = &mut self.own.page_state.playback.clock;
+        if self.allows_running && is_paced && *clock == Clock::Absent {
+            *clock = Clock::Held;
+        }
+    }
+
     /// Sends a gesture to a playground. The beats before it become one command.
     pub(super) fn gesture(&mut self, script: String, replaces: usize) {
+        self.resume_playground();
         let pace = self.own.setup.pace;
         if let Some(pace) = pace.filter(|_| replaces == 0 && self.is_live()) {
             self.own.merge_time(pace, 2);

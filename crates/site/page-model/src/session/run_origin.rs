@@ -92,7 +92,7 @@ impl Session {
     }
 
     /// The position of the lesson's run after a cell; 0 if it has none of that name.
-    pub(super) fn end_of(&self, cell: &str) -> usize {
+    pub fn end_of(&self, cell: &str) -> usize {
         let script = &self.player.branches()[0];
         script
             .step_named(cell)

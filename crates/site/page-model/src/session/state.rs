@@ -280,6 +280,23 @@ impl PageState {
         is_done(id) || predecessors(&self.lesson, id).any(is_done)
     }
 
+    /// The tasks that the page counts for you, which are those that finish the lesson: its exercises, or else its questions and
+    /// challenges. Only a lesson without a challenge needs its cells run too.
+    #[must_use]
+    pub fn counted_tasks(&self) -> Vec<(&Block, bool)> {
+        let is_exercise = |block: &Block| matches!(block, Block::Challenge(it) if lesson::exercise::name_of(it).is_some());
+        let mut tasks = Vec::from_iter(self.tasks());
+        if tasks.iter().any(|(block, _)| is_exercise(block)) {
+            tasks.retain(|(block, _)| is_exercise(block));
+        } else if tasks
+            .iter()
+            .any(|(block, _)| matches!(block, Block::Challenge(_)))
+        {
+            tasks.retain(|(block, _)| !matches!(block, Block::Cell(_)));
+        }
+        tasks
+    }
+
     /// The number of completed tasks, and the total. A lesson of exercises is complete once they
     /// are all solved, since its cell and its question only introduce them.
     #[must_use]

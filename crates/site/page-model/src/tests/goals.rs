@@ -238,12 +238,16 @@ const GOALS: [PlaygroundGoal; 1] = [PlaygroundGoal {
 }];
 
 fn arrive(storage: &Storage) -> Visit<'_> {
+    arrive_with(storage, &GOALS)
+}
+
+fn arrive_with<'a>(storage: &'a Storage, goals: &'static [PlaygroundGoal]) -> Visit<'a> {
     let mut page = playground::<RaftWorld>();
     let opening = "start 3 leader=1";
     page.setup = Rc::new(Setup {
         staging: Staging::default(),
         opening: Some(opening),
-        goals: &GOALS,
+        goals,
         pace: Some(PACE),
         ..*page.setup
     });
@@ -331,4 +335,41 @@ fn a_playground_counts_a_drag_where_it_rests_and_a_move_when_its_film_ends() {
     let is_filmed = |it: &Effect| matches!(it, Effect::Film { cue, .. } if *cue == Cue::Since(1));
     assert!(visit.effects.iter().any(is_filmed));
     assert!(visit.sheet.notices.notice.is_none());
+}
+
+#[test]
+fn a_playground_counts_a_goal_that_you_have_not_chosen_and_a_move_resumes_it_after_a_reload() {
+    const BOTH: [PlaygroundGoal; 2] = [
+        PlaygroundGoal {
+            id: "far",
+            conditions: &[("term >= 99", ["A far term", ""])],
+            ..GOALS[0]
+        },
+        GOALS[0],
+    ];
+    let storage = Storage::new();
+    let mut visit = arrive_with(&storage, &BOTH);
+    visit.send(FigureEvent::Touch("campaign 2".into()));
+    wait(&mut visit, 3);
+    assert!(visit.save());
+
+    let mut visit = arrive_with(&storage, &BOTH);
+    assert!(!visit.page.is_running());
+    visit.send(FigureEvent::Touch("campaign 3".into()));
+    assert!(visit.page.is_running());
+    wait(&mut visit, 3);
+    assert_eq!(visit.page.chosen_goal(), 0);
+    assert_eq!(
+        BOTH.map(|goal| visit.sheet.solution_of(&goal).is_some()),
+        [false, true]
+    );
+}
+
+#[test]
+fn a_move_in_the_cell_that_sets_up_a_game_counts_for_that_game() {
+    let storage = Storage::new();
+    let mut visit = open(&storage, "five");
+    visit.send(CellEvent::Run(0));
+    visit.send(FigureEvent::Touch("crash 2".into()));
+    assert_eq!(visit.page.answer_so_far("running").trim(), "crash 2");
 }

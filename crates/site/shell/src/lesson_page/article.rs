@@ -64,8 +64,7 @@ pub(super) fn frame(context: &Context, above: Html, below: Html) -> Html {
                     { handoff::link(context) }
                 </>
             }) }
-            { context.stage.workshop(context, None) }
-            { steady(context, 0, |context, _| html! { <>{ export::view(context) }{ sources(context) }</> }) }
+            { steady(context, 0, |context, _| export::view(context)) }
         </article>
     }
 }
@@ -108,7 +107,7 @@ fn content(context: &Context) -> Html {
             { edits_note(context) }
             { following::resumed_in_text(context).unwrap_or_default() }
             { for blocks }
-            { steady(context, 0, |context, _| finish::view(context)) }
+            { steady(context, 0, |context, _| html! { <>{ sources(context) }{ finish::view(context) }</> }) }
         </>
     }
 }
@@ -263,7 +262,7 @@ fn predecessor_note(context: &Context) -> Html {
 fn edits_note(context: &Context) -> Html {
     let (cells, lang) = (&context.page_state.work.cells, context.lang());
     if context.session.whose() == RunOrigin::Shared {
-        return html! { <p class="changed small quiet">{ lang.say("The stage shows a run that was shared with you, not the lesson’s.", "舞台上是别人分享给你的运行，不是课程的。") }</p> };
+        return html! { <p class="changed small quiet">{ lang.say("The picture shows a run that was shared with you, not the lesson’s.", "图里是别人分享给你的运行，不是课程的。") }</p> };
     }
     let changed: Vec<_> = cells.iter().filter(|cell| !cell.is_original()).collect();
     let Some(last) = changed.len().checked_sub(1) else {
@@ -289,26 +288,21 @@ fn curriculum_line(context: &Context) -> Html {
     html! {
         <p class="no">
             { position }
-            { say!(lang, " · {minutes} min", " · {minutes} 分钟") }
+            { say!(lang, "{minutes} min", "{minutes} 分钟") }
             { prerequisites(page, &context.page_state.lesson.needs) }
-            { copy_link(context, "wide-only no-print", " · ") }
-            { notes::add_button(context, "btn text small phone-note") }
         </p>
     }
 }
 
-/// The link that opens a copy of one of our lessons as a notebook. `class` is that of a wrapper if there is a `separator`.
-pub(super) fn copy_link(context: &Context, class: &'static str, separator: &'static str) -> Html {
+/// The link that opens a copy of one of our lessons as a notebook.
+pub(super) fn copy_link(context: &Context) -> Html {
     let (page, lesson) = (context.page, &context.page_state.lesson);
     if page.summary.course.is_some() || lesson.is_notebook() || lesson.laboratory {
         return html! {};
     }
     let href = notebooks::copy_link(page, &lesson.world, &lesson.id);
     let words = context.lang().say("Edit a copy", "编辑副本");
-    match separator {
-        "" => html! { <a {class} {href}>{ words }</a> },
-        _ => html! { <span {class}>{ separator }<a {href}>{ words }</a></span> },
-    }
+    html! { <a class="btn text" {href}>{ words }</a> }
 }
 
 pub(super) fn sources(context: &Context) -> Html {

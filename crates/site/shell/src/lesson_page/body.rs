@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use lesson::Block;
-use page_model::{Change, FigureEvent, Notice, Origin, SessionEvent};
+use page_model::{Change, FigureEvent, Notice, SessionEvent};
 use yew::prelude::*;
 
 use super::article::notes;
@@ -156,12 +155,6 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         let views = interaction::views(&context)?;
         Some((views.popup)(&staged, popup, timeline.clock.is_some()))
     });
-    let step = if model.is_previewing() {
-        1
-    } else {
-        shown.step().0
-    };
-    let step = model.cell_above_challenge().unwrap_or(step);
     let mark = save_alert::mark(&context, save_alert::HEADER_MARK);
     let alerts = mark.as_ref().map(|_| save_alert::view(&context));
     let stage = StageViewProps {
@@ -174,7 +167,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
                 // The style sheet hides this, so it shows only where styles are blocked, as in a sandboxed frame.
                 <p id="unstyled"><a href="./" target="_blank">{ lang.say("Open this page in a new tab", "在新标签页中打开此页") }</a></p>
                 if !page_state.lesson.laboratory { { panes::skip_link(lang) } }
-                { region::steady(&context, step, header) }
+                { region::steady(&context, 0, header) }
                 { alerts.clone().unwrap_or_default() }
             }
             if page_state.is_embedded {
@@ -227,13 +220,12 @@ fn use_revision(shared: &SharedSession, projector: &Projector) -> u32 {
     *revision.borrow()
 }
 
-/// The header. `step` is the number of the cell on the stage.
-fn header(context: &Context, step: usize) -> Html {
+fn header(context: &Context, _: usize) -> Html {
     let mark = save_alert::mark(context, save_alert::HEADER_MARK);
     page_header(
         context.page,
         context.assets,
-        mark.unwrap_or_else(|| in_head(context, step)),
+        mark.unwrap_or_else(|| in_head(context)),
     )
 }
 
@@ -260,7 +252,7 @@ fn shortcuts(context: &Context) -> Callback<KeyboardEvent> {
 }
 
 /// The page's own part of the header.
-fn in_head(context: &Context, step: usize) -> Html {
+fn in_head(context: &Context) -> Html {
     if context.page_state.lesson.laboratory {
         return playground::progress(context);
     }
@@ -268,49 +260,28 @@ fn in_head(context: &Context, step: usize) -> Html {
     if context.page_state.reviewing.is_some()
         || notebook::is_writing(lesson)
         || notebook::lacks_cells(lesson)
+        || !article::finish::is_finishable(context)
     {
         return html! {};
     }
-    html! { <>{ steps_in_head(context, step) }{ notes::add_button(context, "switch add-note") }</> }
+    html! { <>{ progress(context) }{ notes::add_button(context, "switch add-note") }</> }
 }
 
-/// 'Step 5 of 9', with a pip per step. It counts the steps ever completed, whatever the current position.
-fn steps_in_head(context: &Context, here: usize) -> Html {
-    let steps = context.page_state.tasks().filter(|(block, _)| match block {
-        // The exercises are the steps of a lesson that has hardly any cells.
-        Block::Challenge(challenge) => lesson::exercise::name_of(challenge).is_some(),
-        block => matches!(block, Block::Cell(_)),
-    });
-    let steps: Vec<bool> = steps.map(|(_, done)| done).collect();
-    let (done, all) = context.page_state.progress();
-    let (step, of) = (steps.iter().filter(|done| **done).count(), steps.len());
-    // A reader who only scrolls gets further too, but finishes nothing.
-    let read = context
-        .page_state
-        .work
-        .cells
-        .iter()
-        .take(context.model.reader().cells_read);
-    let read = read
-        .filter(|cell| matches!(cell.origin, Origin::Lesson { .. }))
-        .count()
-        .min(of);
-    let step = step.max(read);
-    let pip = |i: usize| {
-        let now = i + 1 == here;
-        classes!(steps[i].then_some("done"), now.then_some("now"))
+/// The page's one count of your progress, with a pip for each task. It leads to the list of those that are left.
+fn progress(context: &Context) -> Html {
+    const PIPS_MAX: usize = 24;
+    let (tasks, lang) = (context.page_state.counted_tasks(), context.lang());
+    let (done, all) = (tasks.iter().filter(|(_, done)| *done).count(), tasks.len());
+    let pip = |(_, done): &(_, bool)| html! { <i class={done.then_some("done")}></i> };
+    let words = if done == all && !context.projector.holds_verdict() {
+        lang.say("Done", "已学完").to_owned()
+    } else {
+        lesson::say!(lang, "{done} of {all} done", "已完成 {done}/{all}")
     };
-    let pips = html! { <span class="pips" aria-hidden="true">{ for (0..of.min(24)).map(|i| html! { <i class={pip(i)}></i> }) }</span> };
-    if done == all && !context.projector.holds_verdict() {
-        return html! { <span class="steps">{ pips }<a href="#finish">{ context.lang().say("Done", "已学完") }</a></span> };
-    }
     html! {
         <span class="steps">
-            { pips }
-            { context.lang().say(
-                html! { <span><span class="xs">{ "Step " }</span>{ format!("{step} of {of}") }</span> },
-                html! { <span>{ format!("第 {step} 步，共 {of} 步") }</span> },
-            ) }
+            <span class="pips" aria-hidden="true">{ for tasks.iter().take(PIPS_MAX).map(pip) }</span>
+            <a href="#finish">{ words }</a>
         </span>
     }
 }

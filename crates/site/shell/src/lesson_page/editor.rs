@@ -116,7 +116,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         let (commands, rest) = (plural(count, "command"), &text[length..]);
         let line = match rest {
             "" => say!(lang, "▸ {commands}", "▸ {count} 条命令"),
-            _ => say!(lang, "▸ set-up: {commands}", "▸ 准备工作：{count} 条命令"),
+            _ => say!(lang, "▸ first, {commands}", "▸ 先运行 {count} 条命令"),
         };
         html! {
             <pre class={classes!("folded-setup", rest.is_empty().then_some("of-all"))} aria-hidden="true"><code>

@@ -1,12 +1,12 @@
-//! The player under the picture: one button, one scrubber and one menu.
+//! The player under the picture: Play, two buttons that step, a scrubber and a menu.
 
 use page_model::{Clock, RunEvent};
 use yew::prelude::*;
 
 use super::article::listing;
 use super::context::Context;
+use super::dom;
 use super::interface::PopupKind;
-use super::{dom, time};
 use crate::components::button;
 
 pub(super) mod keys;
@@ -17,6 +17,7 @@ pub(crate) mod controls;
 mod figure_controls;
 pub(super) mod menu;
 mod scrubber;
+mod stepping;
 pub(super) mod track;
 
 pub(super) use controls::more_button;
@@ -47,14 +48,16 @@ pub(super) fn view(context: &Context, has_undo: bool) -> Html {
         && !context.session.is_untouched();
     let middle = html! {
         <>
-            if has_clock { { time::step_button(context) } }
+            { stepping::view(context) }
             // The scrubber spans the lesson, and a figure in the text is one block's.
             if is_inline {
                 <span class="running-line" aria-hidden="true">{ listing::running_line(context) }</span>
             } else {
                 { scrubber::view(context) }
             }
-            if has_clock { { time::speed_menu(context) } }
+            if has_clock && context.page_state.lesson.laboratory && !context.model.is_running() {
+                <span class="figure-name">{ lang.say("Paused", "已暂停") }</span>
+            }
             if !context.page_state.lesson.laboratory { { figure_controls::view(context) } }
             if needs_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(RunEvent::Undo)) } }
         </>

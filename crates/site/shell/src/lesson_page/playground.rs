@@ -127,6 +127,12 @@ pub fn pass_moves(world: &str, script: &str) {
     storage::set_text(&slot_key(MOVES, &playground_id(world)), script);
 }
 
+/// Whether a world's playground would open saved work, and so ignore [`pass_moves`].
+#[must_use]
+pub fn has_playground_work(world: &str) -> bool {
+    storage::has(&slot_key("work", &playground_id(world)))
+}
+
 /// The callback that empties the run. Work is set aside, and can be restored.
 pub(super) fn start_empty(context: &Context) -> Callback<()> {
     let (shared, send) = (context.shared.clone(), context.send.clone());

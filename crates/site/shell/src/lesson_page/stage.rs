@@ -148,7 +148,7 @@ fn content(context: &Context, root: NodeRef, onkeydown: Callback<KeyboardEvent>)
     let name = |branch: usize| runs_bar::name(context, branch);
     html! {
         <div ref={root} class={if is_live { "stage" } else { "still-figure" }}
-            role={if is_inline { "group" } else { "complementary" }} aria-label={if is_inline { lang.say("Figure", "图") } else { lang.say("Stage", "舞台") }} {onkeydown}>
+            role={if is_inline { "group" } else { "complementary" }} aria-label={lang.say("Picture", "图")} {onkeydown}>
             <p class="script-less">{ lang.say(
                 "Enable JavaScript to play the run, edit the cells and check your answers.",
                 "没有 JavaScript，这个页面是静止的。启用之后，你可以播放运行、修改单元格，答案也会有评判。",

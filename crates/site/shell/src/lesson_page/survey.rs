@@ -4,6 +4,7 @@
 use lesson::{Block, Challenge, ChallengeKind, Focus, Lang};
 use page_model::{
     ChallengeEvent, FigureEvent, GoalState, PageEvent, QuestionEvent, ReaderEvent, ReadingPlace,
+    Session,
 };
 use stage_kit::Still;
 
@@ -14,6 +15,8 @@ use super::headless::HeadlessPage;
 pub struct Survey {
     /// The picture at each place that a reader can scroll to, with the name of that place.
     pub places: Vec<(String, Still)>,
+    /// The cells whose figure, in either layout, is the start of a game below them, in which a move would not count.
+    pub doubles: Vec<String>,
     /// Those of the predictions and challenges.
     pub figures: Vec<SurveyedFigure>,
 }
@@ -53,7 +56,7 @@ pub(crate) fn survey(page: &HeadlessPage) -> Survey {
         page.send(event);
         page.picture(Lang::En)
     };
-    let mut places = Vec::new();
+    let (mut places, mut doubles) = (Vec::new(), Vec::new());
     for cell in lesson.cells() {
         for (is_ahead, place) in [(true, "above"), (false, "at")] {
             let reading = ReadingPlace {
@@ -64,6 +67,11 @@ pub(crate) fn survey(page: &HeadlessPage) -> Survey {
             };
             let still = show(ReaderEvent::Scrolled(reading, false).into());
             places.push((format!("{place} #{}", cell.id), still));
+        }
+        let model = shared.model();
+        let has_figure = model.slot_of(&cell.id) == cell.id || model.staged_challenge().is_none();
+        if has_figure && starts_game(model.own(), &cell.id) {
+            doubles.push(cell.id.clone());
         }
     }
     let mut figures = Vec::new();
@@ -103,7 +111,34 @@ pub(crate) fn survey(page: &HeadlessPage) -> Survey {
             outcome,
         });
     }
-    Survey { places, figures }
+    Survey {
+        places,
+        doubles,
+        figures,
+    }
+}
+
+/// Whether a game between a cell and the next one starts from that cell's world, in the same panels.
+fn starts_game(session: &Session, cell: &str) -> bool {
+    let panels = |id: &str| session.staging().of(id).map(|it| &it.panels);
+    let is_game = |id: &str| {
+        session
+            .staging()
+            .of(id)
+            .is_some_and(Focus::is_played_in_picture)
+    };
+    let mut below = session
+        .page_state
+        .lesson
+        .blocks
+        .iter()
+        .skip_while(|it| it.id() != Some(cell))
+        .skip(1)
+        .take_while(|it| !matches!(it, Block::Cell(_)));
+    below.any(|block| {
+        matches!(block, Block::Challenge(game)
+            if is_game(&game.id) && panels(&game.id) == panels(cell) && session.start_of(game) == session.end_of(cell))
+    })
 }
 
 fn is_reached(shared: &SharedSession) -> bool {

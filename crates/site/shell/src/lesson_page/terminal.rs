@@ -139,7 +139,7 @@ pub(crate) fn view(context: &Context, view: &UseStateHandle<TerminalView>) -> Ht
     };
     html! {
         <section id="terminal" class="terminal needs-script" aria-label={lang.say("Terminal", "终端")}>
-            <h2 class="announcement">{ lang.say("Terminal and stage", "终端与舞台") }</h2>
+            <h2 class="announcement">{ lang.say("Terminal and picture", "终端与图") }</h2>
             <header>
                 { tab_list(&tabs, at.unwrap_or(0), view, lang) }
                 { restart(context) }

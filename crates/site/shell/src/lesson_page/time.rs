@@ -1,4 +1,4 @@
-//! The timers of playback and of a running picture, and the controls for the latter.
+//! The timers of playback and of a running picture.
 //!
 //! ```text
 //!   timer ──> Pass ──> Model ──> a command in the log ──> the projector moves the objects until the next beat
@@ -9,13 +9,10 @@
 //! example replaces it. In a lesson, the beats of a cell with `clock=runs` go into its figure.
 
 use gloo::timers::callback::Interval;
-use page_model::{Clock, ClockEvent, PlayerEvent, SPEEDS};
-use web_sys::HtmlSelectElement;
+use page_model::{Clock, ClockEvent, PlayerEvent};
 use yew::prelude::*;
 
 use super::context::Context;
-use super::player::controls::icon_button;
-use crate::components::Icon;
 use crate::travel;
 
 /// The picture holds still while you type, hold a handle, or aim at an object with a finger or the keys.
@@ -86,32 +83,4 @@ pub(super) fn use_arrival(context: &Context<'_>) {
             None => {}
         }
     });
-}
-
-/// The button that lets one beat pass.
-pub(super) fn step_button(context: &Context) -> Html {
-    icon_button(
-        Icon::Next,
-        context.lang().say("Step", "单步"),
-        false,
-        context.on(ClockEvent::Step),
-    )
-}
-
-/// The menu of speeds.
-pub(super) fn speed_menu(context: &Context) -> Html {
-    let (projector, send) = (context.projector.clone(), context.send.clone());
-    let chosen = (!projector.is_slowed()).then_some(context.page_state.playback.speed);
-    let onchange = Callback::from(move |event: Event| {
-        let menu: HtmlSelectElement = event.target_unchecked_into();
-        let index = menu.selected_index() as usize;
-        projector.slow_down(index == 0);
-        send.emit(PlayerEvent::Speed(SPEEDS[index.saturating_sub(1)]));
-    });
-    html! {
-        <select class="speed" aria-label={context.lang().say("Speed", "速度")} {onchange}>
-            <option selected={chosen.is_none()}>{ "½×" }</option>
-            { for SPEEDS.iter().map(|&speed| html! { <option selected={chosen == Some(speed)}>{ format!("{speed}×") }</option> }) }
-        </select>
-    }
 }

@@ -42,10 +42,10 @@ fn sections(page: &Page) -> Html {
     let here = page.place.path();
     let sections = [
         (CURRICULUM_PATH, lang.say("Lessons", "课程")),
-        (PLAY_PATH, lang.say("Play", "演练")),
+        (PLAY_PATH, lang.say("Playgrounds", "演练场")),
         (practice::PATH, lang.say("Practice", "练习")),
         (notebooks::PATH, *lang.of(&notebooks::TITLE)),
-        ("lab/", lang.say("Tools", "工具")),
+        ("lab/", lang.say("Laboratories", "实验室")),
     ];
     let link = |(path, name): &(&str, &str)| {
         let current = (here == *path).then_some("page");

@@ -16,7 +16,7 @@ use sim::Invariant;
 pub struct Case {
     /// Its ID, which names its branch: `two-votes`.
     pub id: &'static str,
-    /// The lesson it belongs to.
+    /// The lesson that explains it.
     pub lesson: &'static str,
     /// Its title, in English and in Chinese.
     pub title: [&'static str; 2],

@@ -34,7 +34,7 @@ fn an_endless_loop_that_prints_is_stopped_at_its_line() {
     let mut bench = Bench::open(HEAP, &program, "h := NewHeap()\nh.Push(1)");
     let problem = bench.run.problem.clone().unwrap();
     assert!(
-        problem.starts_with("The workbench stopped these calls at line 12, after 8 million"),
+        problem.starts_with("The editor stopped these calls at line 12, after 8 million"),
         "{problem}"
     );
     assert_eq!((bench.view.line, bench.run.hot_lines[0].0), (Some(12), 12));
@@ -71,7 +71,7 @@ fn recursion_a_deadlock_and_an_empty_loop_each_say_where_they_are() {
             "The run recursed without end at line 12.",
         ),
         ("<-make(chan int)", "The run blocked forever at line 12"),
-        ("for {}", "The workbench stopped these calls at line 12"),
+        ("for {}", "The editor stopped these calls at line 12"),
         ("h.due = make([]int, 1<<40)", "The run ended at line 12"),
     ] {
         let program = changed(HEAP, "a := append(", &format!("{body}; a := append("));

@@ -146,7 +146,7 @@ fn task(challenge: &Challenge, context: &Context) -> Html {
     }
     let given = match (&challenge.given[..], &challenge.from) {
         ([], StartingPoint::Start) => {
-            html! { <p>{ lang.say("An empty world.", "什么都没有：从头开始。") }</p> }
+            html! { <p>{ lang.say("Nothing has run yet.", "什么都没有：从头开始。") }</p> }
         }
         ([], _) => {
             html! { <p>{ lang.say("The state at this point of the lesson.", "课程到这里为止的状态。") }</p> }
@@ -246,7 +246,7 @@ pub(crate) fn editor(
         true => (&[][..], lang.say("your program", "你的程序")),
     };
     let name = if challenge.is_some() {
-        lang.say("Your attempt", "你的尝试")
+        lang.say("Your answer", "你的答案")
     } else {
         lang.say("Program", "程序")
     };

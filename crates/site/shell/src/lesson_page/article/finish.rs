@@ -1,6 +1,6 @@
 //! The end of a lesson: what was learned, what was missed, what is left to do, and the next lesson.
 
-use lesson::{Block, prose::plain_all, say};
+use lesson::{Block, prose::plain_all};
 use yew::prelude::*;
 
 use super::next;
@@ -14,21 +14,22 @@ const MAX_EXPANDED: usize = 3;
 /// How many characters of a question are shown in the list.
 const MAX_LABEL_CHARS: usize = 60;
 
+/// A notebook that asks nothing is a talk or a report, which nobody finishes.
+pub(crate) fn is_finishable(context: &Context) -> bool {
+    let is_asked = |(block, _): (&Block, bool)| !matches!(block, Block::Cell(_));
+    !context.page_state.lesson.is_notebook() || context.page_state.tasks().any(is_asked)
+}
+
 /// The closing section below the last block.
 pub(crate) fn view(context: &Context) -> Html {
     let (page_state, lang) = (context.page_state, context.lang());
-    // A notebook that asks nothing is a talk or a report, which nobody finishes.
-    let is_asked = |(block, _): (&Block, bool)| !matches!(block, Block::Cell(_));
-    if page_state.lesson.is_notebook() && !page_state.tasks().any(is_asked) {
+    if !is_finishable(context) {
         return html! {};
     }
-    let open: Vec<&Block> = page_state
-        .tasks()
-        .filter(|(_, done)| !done)
-        .map(|(block, _)| block)
-        .collect();
+    let tasks = page_state.counted_tasks().into_iter();
+    let open = Vec::from_iter(tasks.filter(|(_, done)| !done).map(|(block, _)| block));
     let (done, all) = page_state.progress();
-    // Steps share one item, because they are run in sequence, not individually.
+    // Cells share one item, because they are run in sequence, not individually.
     let steps = open.iter().filter(|block| matches!(block, Block::Cell(_)));
     let (first, steps) = (
         steps.clone().next().and_then(|step| step.id()),
@@ -49,10 +50,10 @@ pub(crate) fn view(context: &Context) -> Html {
             { next::view(context) }
             if !open.is_empty() {
                 <details class="needs-script" open={open.len() <= MAX_EXPANDED}>
-                    <summary>{ remaining_text(open.len(), lang) }</summary>
+                    <summary>{ lang.say("Left to do", "还没有完成的") }</summary>
                     <ul>
                         if let Some(first) = first {
-                            <li><a href={format!("#{first}")}>{ lang.say(format!("{} not run yet", plural(steps, "step")), format!("还有 {steps} 步没有运行")) }</a></li>
+                            <li><a href={format!("#{first}")}>{ lang.say(format!("{} not run yet", plural(steps, "cell")), format!("还有 {steps} 个单元格没有运行")) }</a></li>
                         }
                         { for asked.map(|block| item_link(block, lang)) }
                     </ul>
@@ -88,11 +89,6 @@ fn missed(context: &Context) -> Html {
             <ul>{ for questions.map(|block| item_link(block, lang)) }</ul>
         </div>
     }
-}
-
-fn remaining_text(count: usize, lang: Lang) -> String {
-    let items = plural(count, "item");
-    say!(lang, "{items} left to do", "还有 {count} 项没有完成")
 }
 
 /// A link to a prediction or a challenge, labelled with the start of its text.

@@ -18,51 +18,24 @@ fn followed<'a>(context: &'a Context) -> Option<&'a Track> {
     track.filter(|track| track.has(&context.page_state.lesson.id))
 }
 
-/// The lesson's position, and then a link to the page of its core algorithm, if it has one.
+/// The track that you follow, a link to the page of the lesson's core algorithm, or else its chapter. `None` if it is in no chapter.
 pub(crate) fn place(context: &Context) -> Option<Html> {
     let (page, lang) = (context.page, context.lang());
-    let algorithm = taught_by(&page.lesson().id, &page.summary).map(|index| html! {
-        <>{ " · " }<a href={page.link(ALGORITHM_PATHS[index])}>{ *lang.of(&ALGORITHM_NAMES[index]) }{ lang.say(": overview", "：总览") }</a></>
+    let id = &page.lesson().id;
+    let chapter = lang.of(&page.summary.part_of(id)?.title);
+    let track = followed(context).map(|track| {
+        let title = lang.of(&track.title);
+        say!(lang, "Your track: {title} · ", "当前路线：{title} · ")
     });
-    Some(html! { <>{ position(context)? }{ algorithm }</> })
-}
-
-/// "2 of 15 in Raft consensus": the position on the route that "Next" follows.
-fn position(context: &Context) -> Option<String> {
-    let (lang, id) = (context.lang(), &context.page_state.lesson.id);
-    if let Some(track) = followed(context) {
-        let number = track.lessons.iter().position(|other| other == id)? + 1;
-        let (title, count) = (lang.of(&track.title), track.lessons.len());
-        return Some(say!(
-            lang,
-            "{number} of {count} on your track, {title}",
-            "当前路线“{title}”：第 {number} 课，共 {count} 课"
-        ));
-    }
-    if let Some(index) = introduced_by(id, &context.page.summary) {
-        let number = index + 1;
-        return Some(say!(
-            lang,
-            "Algorithm {number} of 6",
-            "第 {number} 个算法，共 6 个"
-        ));
-    }
-    let part = context.page.summary.part_of(id)?;
-    let mut lessons = part.lessons.iter();
-    let number = lessons.position(|listed| listed.id.as_ref() == Some(id))? + 1;
-    let (title, count) = (lang.of(&part.title), part.lessons.len());
-    Some(if title.is_empty() {
-        say!(
-            lang,
-            "Lesson {number} of {count}",
-            "第 {number} 课，共 {count} 课"
-        )
-    } else {
-        say!(
-            lang,
-            "{number} of {count} in {title}",
-            "{title}：第 {number} 课，共 {count} 课"
-        )
+    Some(html! {
+        <>
+            { track.unwrap_or_default() }
+            if let Some(index) = taught_by(id, &page.summary) {
+                <a href={page.link(ALGORITHM_PATHS[index])}>{ *lang.of(&ALGORITHM_NAMES[index]) }{ lang.say(": overview", "：总览") }</a>{ " · " }
+            } else if !chapter.is_empty() {
+                { format!("{chapter} · ") }
+            }
+        </>
     })
 }
 
@@ -123,7 +96,7 @@ fn goal_link(context: &Context) -> Option<Html> {
     let goal = goals.find(|goal| goal.lesson == lesson.id)?;
     let href = page.link(&goal_path(&lesson.world, goal.id));
     Some(
-        html! { <a class="btn" {href}>{ lang.say("Play: ", "演练：") }{ *lang.of(&goal.title) }</a> },
+        html! { <a class="btn text" {href}>{ lang.say("Playground: ", "演练场：") }{ *lang.of(&goal.title) }</a> },
     )
 }
 
@@ -131,8 +104,9 @@ fn goal_link(context: &Context) -> Option<Html> {
 pub(crate) fn view(context: &Context) -> Html {
     let page = context.page;
     let lang = context.lang();
-    // Until every cell has run, the next cell has the page's one solid button.
-    let onward = if context.next_cell.is_none() {
+    // Until then, what is left to do has the page's one solid button.
+    let (done, all) = context.page_state.progress();
+    let onward = if context.next_cell.is_none() || done == all {
         "btn solid"
     } else {
         "btn"
@@ -156,9 +130,9 @@ pub(crate) fn view(context: &Context) -> Html {
         None => lesson_link(onward, context),
     };
     let write = lang.say("Write it yourself: ", "自己写一遍：");
-    let build = algorithm.and_then(|index| link("btn", write, CORE_LESSONS[index][1]));
+    let build = algorithm.and_then(|index| link("btn text", write, CORE_LESSONS[index][1]));
     let practise = practice::kind_after(&page.lesson().id, &page.summary).map(|kind| html! {
-        <a class="btn" href={page.link(&kind.path())}>{ lang.say("Practise: ", "练习：") }{ *lang.of(&kind.title) }</a>
+        <a class="btn text" href={page.link(&kind.path())}>{ lang.say("Practice: ", "练习：") }{ *lang.of(&kind.title) }</a>
     });
     // The hour's last lesson leads to its test, unless a longer track goes on from there.
     let ends_hour = algorithm.is_some_and(practice::ends_hour)
@@ -184,14 +158,14 @@ pub(crate) fn view(context: &Context) -> Html {
     });
     let next = incidents.or(next);
     let ended_track = followed(context).filter(|_| next.is_none());
-    let all = if next.is_some() { "btn text" } else { onward };
+    let is_last = next.is_none();
     html! {
         <p class="do">
             { next }
             { practise }
             if algorithm.is_none() { { goal_link(context) } }
             { build }
-            <a class={all} href={page.curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a>
+            if is_last || page.summary.course.is_some() { <a class={if is_last { onward } else { "btn text" }} href={page.curriculum_link()}>{ lang.say("All lessons", "全部课程") }</a> }
             if let Some(track) = ended_track {
                 <span class="on-track">{ lang.say(
                     format!("This is the last lesson on your track, {}.", track.title[0]),

@@ -14,9 +14,6 @@ use crate::lesson_page::session::SharedSession;
 use crate::page::Page;
 use stage_kit::Selectable;
 
-/// The list of items on the stage is collapsed if it has more than this many.
-const MAX_EXPANDED: usize = 8;
-
 /// Renders a prediction.
 pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
     let page_state = context.page_state;
@@ -110,11 +107,7 @@ fn PredictView(props: &PredictViewProps) -> Html {
         <fieldset disabled={props.is_revealed && prediction.is_none()} role="presentation">{ answer_input(predict, props, &points, &draft, &heading) }</fieldset>
     };
     let forget = press(QuestionEvent::Forget).reform(drop);
-    let name = if props.is_review {
-        lang.say("Question", "问题")
-    } else {
-        lang.say("Predict", "先猜一猜")
-    };
+    let name = lang.say("Question", "问题");
     html! {
         <div class={classes!("callout", "predict", asked.then_some("asked"))} id={predict.id.clone()} ref={root} tabindex="-1" role="group" aria-label={name}
             data-open={props.is_open.then_some("")}>
@@ -245,22 +238,20 @@ fn answer_input(
                 })
             };
             html! {
-                <>
+                <details class="by-name">
+                    <summary>{ match prediction {
+                        None if !props.is_revealed => lang.say("Click your answer in the picture, or open this list", "在图中点击你的答案，或者打开这个列表"),
+                        _ => lang.say("All options", "全部选项"),
+                    } }</summary>
+                    { radios(options.clone(), thing) }
                     if prediction.is_none() && !props.is_revealed {
                         <p class="do">
-                            <button type="button" class="btn" aria-pressed={waiting.to_string()} onclick={wait}>
+                            <button type="button" class="btn text small" aria-pressed={waiting.to_string()} onclick={wait}>
                                 { if *waiting { lang.say("Click it in the picture", "请在图中点击") } else { lang.say("Point at it in the picture", "在图中指出") } }
                             </button>
                         </p>
                     }
-                    <details class="by-name" open={options.len() <= MAX_EXPANDED}>
-                        <summary>{ match prediction {
-                            None => lang.say("or choose it by name", "或按名字选择"),
-                            Some(_) => lang.say("all options", "全部选项"),
-                        } }</summary>
-                        { radios(options.clone(), thing) }
-                    </details>
-                </>
+                </details>
             }
         }
     }

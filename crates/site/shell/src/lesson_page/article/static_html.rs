@@ -119,6 +119,19 @@ pub(crate) fn segments(lesson: &Lesson) -> Vec<Segment> {
     parts
 }
 
+/// Whether the block at an index begins the fold `#earlier`, and that has only challenges that others replace.
+fn is_superseded(lesson: &Lesson, at: usize, folds: &[Range<usize>]) -> bool {
+    let fold = folds
+        .iter()
+        .find(|it| it.start == at && lesson.blocks[at].id() == Some("earlier"));
+    let blocks = fold.into_iter().flat_map(|it| &lesson.blocks[it.clone()]);
+    let mut challenges = blocks
+        .filter(|it| matches!(it, Block::Challenge(_)))
+        .filter_map(Block::id)
+        .peekable();
+    challenges.peek().is_some() && challenges.all(|id| lesson::is_replaced(lesson, id))
+}
+
 /// A static block. `picture` draws a figure from its commands.
 pub(in crate::lesson_page) fn block(
     at: usize,
@@ -147,7 +160,7 @@ pub(in crate::lesson_page) fn block(
             </figure>
         },
         Block::Callout(callout) if let Some(digression) = Digression::of(callout) => html! {
-            <details id={callout.id.clone()} class="remark digression" data-fold={fold}>
+            <details id={callout.id.clone()} class={classes!("remark", "digression", is_superseded(page.lesson(), at, folds).then_some("superseded"))} data-fold={fold}>
                 <summary>{ prose::inline(digression.title, page) }</summary>
                 { prose::blocks(digression.body, page) }
             </details>

@@ -37,7 +37,7 @@ pub(crate) fn view(challenge: Option<&Challenge>, outcome: &Outcome, context: &C
         return html! {
             <>
                 { for outcome.printed.iter().map(|it| output::line_with_tables(it, lang)) }
-                <p class="why">{ lang.say("These commands only inspect the state, so they do not count as an attempt.", "这些命令只是查看状态，不算一次尝试。") }</p>
+                <p class="why">{ lang.say("These commands only inspect the state, so they do not count as an answer.", "这些命令只是查看状态，不算作答。") }</p>
             </>
         };
     }
@@ -221,15 +221,15 @@ fn share(wanted: SeedQuota, passed: u64, seeds: u64, lang: Lang) -> String {
         ),
         SeedQuota::All => say!(
             lang,
-            "Your answer fails here in {failed} of the judge's {seeds} runs, and must pass in all. The stage shows the first failure.",
-            "判题共运行 {seeds} 次，其中 {failed} 次没有通过这一项，要求全部通过。舞台上是第一次失败的运行。"
+            "Your answer fails here in {failed} of the judge's {seeds} runs, and must pass in all. The picture shows the first failure.",
+            "判题共运行 {seeds} 次，其中 {failed} 次没有通过这一项，要求全部通过。图里是第一次失败的运行。"
         ),
         SeedQuota::AtLeast(least) => {
             let is = percent(passed * 1000 / seeds);
             say!(
                 lang,
-                "Your answer passes in {passed} of the judge's {seeds} runs ({is}%), and must pass in at least {least}%. The stage shows the first failure.",
-                "判题共运行 {seeds} 次，通过 {passed} 次（{is}%），要求至少 {least}%。舞台上是第一次失败的运行。"
+                "Your answer passes in {passed} of the judge's {seeds} runs ({is}%), and must pass in at least {least}%. The picture shows the first failure.",
+                "判题共运行 {seeds} 次，通过 {passed} 次（{is}%），要求至少 {least}%。图里是第一次失败的运行。"
             )
         }
         SeedQuota::None | SeedQuota::AtMost(_) => {

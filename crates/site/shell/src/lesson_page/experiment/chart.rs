@@ -158,7 +158,7 @@ fn point(view: &View) -> Html {
     html! {
         <p class="experiment-point needs-script no-print">
             <span role="status">{ with_code(&words) }</span>
-            if is_staged { { button("btn text small", lang.say("Go to the player", "转到播放器"), to_player) } }
+            if is_staged { { button("btn text small", lang.say("Go to the picture", "转到图"), to_player) } }
             if let Some((run, _)) = elsewhere {
                 <a href={address::of_run(view, run)} target="_blank" rel="noopener">{ lang.say("Watch this run in a new tab", "在新标签页观看这次运行") }</a>
             }

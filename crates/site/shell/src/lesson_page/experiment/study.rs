@@ -44,12 +44,8 @@ impl Study {
             ..Plan::new(lesson, design)?
         };
         let world = &plan.world;
-        let list = lists(world).ok_or_else(|| {
-            say!(
-                "this page cannot run the world `{world}`",
-                "本页无法运行 `{world}`"
-            )
-        })?;
+        let list = lists(world)
+            .ok_or_else(|| say!("this page cannot run `{world}`", "本页无法运行 `{world}`"))?;
         let metrics = plan.design.describe(&list);
         let original = lesson
             .experiments()

@@ -196,7 +196,7 @@ async fn source(page: &Page, kit: &Kit) -> Result<Source, Sentence> {
 fn of_this_world(draft: Draft, world: &str) -> Result<Source, Sentence> {
     match draft.front_value("world").filter(|named| named != world) {
         Some(named) => Err(say!(
-            "it is for the world `{named}`, and this page runs `{world}`",
+            "it is for `{named}`, and this page runs `{world}`",
             "它属于 `{named}`，而本页运行的是 `{world}`",
         )),
         None => Ok(Source::Other(draft.text())),

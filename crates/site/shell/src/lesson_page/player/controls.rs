@@ -50,7 +50,7 @@ impl Row {
         };
         let more = lang.say("More", "更多");
         html! {
-            <div class="player needs-script no-print" role="group" aria-label={lang.say("Player", "播放器")}>
+            <div class="player needs-script no-print" role="group" aria-label={lang.say("Playback", "播放控制")}>
                 <button type="button" id={has_ids.then_some(PLAY_ID)} class="btn icon text" aria-label={label} title={label}
                     aria-disabled={self.is_empty.then_some("true")} onclick={self.toggle}>{ icon(sign) }</button>
                 { scrubber }
@@ -130,7 +130,7 @@ pub fn more_button() -> Option<Element> {
     gloo::utils::document().get_element_by_id(MORE_ID)
 }
 
-/// A button of the menu that steps.
+/// A button that steps.
 pub fn icon_button(
     sign: Icon,
     label: &'static str,

@@ -1,7 +1,7 @@
 //! The part of the player that says which figure it plays, and takes back what you have done there.
 
-use lesson::{Answer, Block, ChallengeKind};
-use page_model::{ChallengeEvent, FigureEvent, Moment, PageEvent, RunEvent};
+use lesson::{Answer, Block};
+use page_model::{ChallengeEvent, FigureEvent, GoalState, Moment, PageEvent, RunEvent};
 use yew::prelude::*;
 
 use crate::components::button;
@@ -25,16 +25,7 @@ pub(super) fn view(context: &Context) -> Html {
             let attempt = &state.work.attempts[&id];
             let is_edited = model.answer_so_far(&id) != attempt.start;
             let is_shared = model.linked_answer().is_some();
-            let is_program = state
-                .challenge(&id)
-                .is_some_and(|it| matches!(it.work, ChallengeKind::Program { .. }));
-            let name = match moment {
-                _ if is_shared => Some(lang.say("Shared answer", "别人分享的答案")),
-                Some(Moment::Before) if is_program => None,
-                Some(Moment::Before) if is_edited => None,
-                Some(Moment::Before) => Some(lang.say("Starting state", "初始状态")),
-                _ => None,
-            };
+            let name = is_shared.then(|| lang.say("Shared answer", "别人分享的答案"));
             let reset = if is_shared {
                 Some(FigureEvent::ResetFigure.into())
             } else {
@@ -44,15 +35,15 @@ pub(super) fn view(context: &Context) -> Html {
         }
         None => (
             match block {
-                _ if model.shows_link() => Some(lang.say("Shared figure", "别人分享的图")),
+                _ if model.shows_link() => Some(lang.say("Shared picture", "别人分享的图")),
                 _ if model.practice().is_some_and(|it| it.0.shows_mistake) => {
                     Some(lang.say("Your answer", "你的回答"))
                 }
-                _ if is_outcome => Some(lang.say("Outcome", "结果")),
+                _ if is_outcome => Some(lang.say("What happens", "实际的结果")),
                 // If the question goes on to a new case, this could seem to support a wrong answer.
                 Some(Block::Predict(_)) if !changes.is_empty() => None,
                 Some(Block::Predict(it)) if !matches!(it.answer, Answer::Point { .. }) => {
-                    Some(lang.say("The previous step", "上一步的图"))
+                    Some(lang.say("Before the question", "提问之前"))
                 }
                 _ => None,
             },
@@ -61,6 +52,16 @@ pub(super) fn view(context: &Context) -> Html {
             changes.actions.len() > 1,
         ),
     };
+    let game = model
+        .staged_challenge()
+        .and_then(|id| model.own().staging().of(&id));
+    let game = game.filter(|it| it.is_played_in_picture() && !model.shows_link());
+    let goals = game.and_then(|_| model.goals(context.projector.holds_verdict()));
+    let reset_label =
+        match goals.is_some_and(|it| it.entries.iter().any(|it| it.state == GoalState::Missed)) {
+            true => lang.say("Try again", "再试一次"),
+            false => lang.say("Reset", "重置"),
+        };
     // A button goes once it has done its work, and `web/js/page/focus.js` passes the focus on.
     html! {
         <>
@@ -73,7 +74,7 @@ pub(super) fn view(context: &Context) -> Html {
                 <span class="figure-name hint">{ lang.say("Click the highlighted object", "点击高亮的对象") }</span>
             }
             if has_undo { { button("btn text small", lang.say("Undo", "撤销"), context.on(RunEvent::Undo)) } }
-            if let Some(reset) = reset { { button("btn text small reset-figure", lang.say("Reset", "重置"), context.on(reset)) } }
+            if let Some(reset) = reset { { button("btn text small reset-figure", reset_label, context.on(reset)) } }
         </>
     }
 }

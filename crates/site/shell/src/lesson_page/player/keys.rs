@@ -72,8 +72,11 @@ pub(crate) fn help(context: &Context, timed: bool) -> Html {
             "→ ←",
             lang.say("next, previous command", "前进、后退一条命令"),
         ),
-        ("⇧ → ⇧ ←", lang.say("next, previous step", "前进、后退一步")),
-        (". ,", lang.say("next, previous frame", "下一帧、上一帧")),
+        (
+            "⇧ → ⇧ ←",
+            lang.say("next, previous cell", "前进、后退一个单元格"),
+        ),
+        (". ,", lang.say("step forward, back", "前进、后退一步")),
         ("Home End", lang.say("first, last", "开头、结尾")),
         ("Space", lang.say("play, pause, replay", "播放、暂停、重播")),
         (
@@ -83,7 +86,10 @@ pub(crate) fn help(context: &Context, timed: bool) -> Html {
         ("T", lang.say("event axis, time axis", "按事件、按时间")),
         ("Ctrl Z", lang.say("undo", "撤销")),
         ("Ctrl ⇧ Z", lang.say("redo", "重做")),
-        ("Esc", lang.say("close the drawer", "关闭抽屉")),
+        (
+            "Esc",
+            lang.say("close the table or the commands", "关闭表格或命令列表"),
+        ),
         ("?", lang.say("this list", "显示这张表")),
     ];
     let cell = [
@@ -119,9 +125,9 @@ pub(crate) fn help(context: &Context, timed: bool) -> Html {
     let shown = rows.into_iter().filter(|(keys, _)| timed || *keys != "T");
     let close = context.interface.on(|layout| layout.popup = None);
     html! {
-        <Popup key="keys" label={lang.say("Keyboard shortcuts", "播放器快捷键")} anchor={player::more_button()} close={close.clone()}>
+        <Popup key="keys" label={lang.say("Keyboard shortcuts", "键盘快捷键")} anchor={player::more_button()} close={close.clone()}>
             <div class="keys">
-                <p>{ lang.say("While the picture or the player has focus", "焦点在图或播放器上时可用") }
+                <p>{ lang.say("While the picture or its buttons have the focus", "焦点在图或它的按钮上时可用") }
                     { button("btn text small", lang.say("Close", "关闭"), close.reform(drop)) }</p>
                 { rows_of(shown.collect()) }
                 <p>{ lang.say("In a cell", "在单元格里") }</p>

@@ -7,17 +7,6 @@ use crate::lesson_page::context::Context;
 use crate::lesson_page::timeline::axis::AxisMode;
 use crate::lesson_page::timeline::threads::duration;
 
-/// 'Command 42 of 310'.
-pub(crate) fn short(context: &Context) -> String {
-    let position = context.shown;
-    let len = context.run.len();
-    say!(
-        context.lang(),
-        "Command {position} of {len}",
-        "命令 {position}，共 {len} 条",
-    )
-}
-
 /// The scrubber's value for screen readers. A paused film adds its frame.
 pub(crate) fn spoken(context: &Context) -> String {
     let text = with_time(context, None);

@@ -1,11 +1,11 @@
-//! A playground's goals, of which you choose one. The stage shows how that one stands.
+//! A playground's goals, all of which count. The stage shows how the one that you choose stands.
 
 use lesson::{Link, PlaygroundGoal, say};
 use page_model::FigureEvent;
 use yew::prelude::*;
 
 use crate::address;
-use crate::components::{Icon, icon, with_code};
+use crate::components::{Icon, button, icon, with_code};
 use crate::lesson_page::context::Context;
 use crate::lesson_page::review::replace_address;
 use crate::page::lesson_path;
@@ -51,6 +51,8 @@ pub(super) fn view(context: &Context) -> Html {
             send.emit(FigureEvent::ReplayGoal(link.into()));
         }
     });
+    let mut later = (1..goals.len()).map(|by| (chosen + by) % goals.len());
+    let next = later.find(|index| !is_reached(*index, &goals[*index]));
     let is_elsewhere = context.projector.is_connected() && !session.has_opening();
     html! {
         <div class="play-goals" role="group" aria-label={lang.say("Choose a goal", "选择一个目标")}>
@@ -60,6 +62,9 @@ pub(super) fn view(context: &Context) -> Html {
                     <b>{ lang.say("Reached. ", "已达成。") }</b>
                     if let Some(lesson) = lesson { { lesson }{ " " } }
                     if !link.is_empty() { <a href={if named_in_address(goals) == Some(chosen) { link } else { address_of(goal, &link) }} onclick={replay}>{ lang.say("Replay your solution", "回放你的解法") }</a> }
+                    if let Some(next) = next {
+                        { " " }{ button("btn small next-goal", lang.say("Next goal", "下一个目标"), choose(next)) }
+                    }
                 } else if is_elsewhere {
                     { say!(lang, "Goals start from the opening run. Press Reset to return to it.", "目标从开场的运行算起。按“重置”回到那里。") }
                 } else if session.goes_on_from_link() {

@@ -203,19 +203,6 @@ pub(crate) fn view(context: &Context) -> Html {
     }
 }
 
-/// The click handler of a control that opens that menu, scrolls to its button, and gives that the focus.
-pub(crate) fn on_reveal(context: &Context) -> Callback<MouseEvent> {
-    let interface = context.interface.clone();
-    Callback::from(move |_| {
-        let interface = interface.clone();
-        with_files(move |_| interface.change(|layout| layout.has_exports = true));
-        if let Some(button) = dom::find("#take-name") {
-            button.scroll_into_view();
-            dom::focus(&button);
-        }
-    })
-}
-
 fn bad_file(name: &str, why: Sentence) -> PageEvent {
     let error = Diagnostic {
         file: name.to_string(),

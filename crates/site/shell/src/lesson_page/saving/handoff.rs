@@ -54,7 +54,7 @@ pub(crate) fn link(context: &Context) -> Html {
     let words = context
         .lang()
         .say("Continue in the playground", "到演练场里继续");
-    html! { <p class="do no-print"><a class="btn" {href} {onclick}>{ words }</a>{ crate::lesson_page::article::copy_link(context, "btn text", "") }{ crate::lesson_page::article::notes::add_button(context, "btn text") }</p> }
+    html! { <p class="do no-print"><a class="btn text" {href} {onclick}>{ words }</a>{ crate::lesson_page::article::copy_link(context) }{ crate::lesson_page::article::notes::add_button(context, "btn text") }</p> }
 }
 
 /// Whether a lesson may have left a run for this page.

@@ -46,7 +46,7 @@ pub(in crate::lesson_page) fn caption(context: &Context, present: &str) -> Html 
                 // The menu needs the program. This is part of the pre-rendered page only.
                 if !context.projector.is_connected() {
                     <details class="numbers script-less">
-                        <summary>{ lang.say("The numbers", "数字") }</summary>
+                        <summary>{ lang.say("Table", "表格") }</summary>
                         { in_full(description, lang) }
                     </details>
                 }

@@ -16,15 +16,15 @@ pub(crate) fn view(context: &Context) -> Html {
     let (page_state, lang) = (context.page_state, context.lang());
     let (heading, content) = match &page_state.playback.drawer {
         None => (
-            lang.say("The numbers", "数字").to_string(),
+            lang.say("Table", "表格").to_string(),
             description::numbers(context),
         ),
-        Some(Drawer::Trace) => (lang.say("Trace", "运行记录").to_string(), trace(context)),
+        Some(Drawer::Trace) => (lang.say("Commands", "命令列表").to_string(), trace(context)),
         Some(Drawer::Why(thing)) => match context.stage.why(context.session, thing, lang) {
             Some(why) => (why.question.clone(), chain(context, &why)),
             None => (
                 thing.clone(),
-                html! { <p>{ lang.say("It is not on the stage at this point.", "现在舞台上没有它。") }</p> },
+                html! { <p>{ lang.say("It is not in the picture at this point.", "现在图里没有它。") }</p> },
             ),
         },
     };

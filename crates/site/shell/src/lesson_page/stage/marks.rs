@@ -76,7 +76,12 @@ pub(crate) fn key(context: &Context) -> Option<Html> {
             "wrong" => lang.say("Your answer: ", "你的回答："),
             _ => lang.say("Correct: ", "正确答案："),
         };
-        html! { <span data-mark={*mark}>{ name }{ point.map_or(id, |it| &it.label) }</span> }
+        // What follows a label's colon was true before the outcome, which the picture shows now.
+        let label = point.map_or(id, |it| &it.label);
+        let label = label
+            .split_once(lang.say(": ", "："))
+            .map_or(&**label, |it| it.0);
+        html! { <span data-mark={*mark}>{ name }{ label }</span> }
     });
     Some(html! { <p class="pointing marks" role="status">{ for entries }</p> })
 }

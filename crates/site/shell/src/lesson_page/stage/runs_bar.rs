@@ -101,18 +101,21 @@ pub(crate) fn name(context: &Context, branch: usize) -> String {
     });
     if let Some((challenge, number)) = attempt {
         return match challenges.count() {
-            1 => say!(lang, "Attempt {number}", "尝试 {number}"),
+            1 => say!(lang, "Your answer {number}", "你的答案 {number}"),
             _ => say!(
                 lang,
-                "Challenge {challenge}, attempt {number}",
-                "挑战 {challenge}，尝试 {number}",
+                "Challenge {challenge}, answer {number}",
+                "挑战 {challenge}，答案 {number}",
             ),
         };
     }
     match (name, name.strip_prefix("fork "), name.strip_prefix(EARLIER)) {
         ("main", ..) if is_guided(context) => lang.say("Tour script", "导览脚本").to_owned(),
-        ("main", ..) => lang.say("This run", "本次运行").to_owned(),
-        (_, Some(number), _) => say!(lang, "Fork {number}", "分支 {number}"),
+        ("main", ..) if context.page_state.lesson.laboratory => {
+            lang.say("First run", "最初的运行").to_owned()
+        }
+        ("main", ..) => lang.say("The lesson’s run", "课程的运行").to_owned(),
+        (_, Some(number), _) => say!(lang, "Your run {number}", "你的运行 {number}"),
         (.., Some("1")) => lang.say("Earlier version", "旧版").to_owned(),
         (.., Some(number)) => say!(lang, "Earlier version {number}", "旧版 {number}"),
         _ => name.to_owned(),
@@ -179,11 +182,7 @@ fn origin(context: &Context) -> Option<Html> {
         RunOrigin::Own(_) | RunOrigin::Shared if context.page_state.lesson.laboratory => {
             return None;
         }
-        RunOrigin::Start(_) => say!(
-            lang,
-            "This is the challenge’s starting state.",
-            "挑战从这里开始。"
-        ),
+        RunOrigin::Start(_) => say!(lang, "The challenge starts here.", "挑战从这里开始。"),
         RunOrigin::Try(id) => attempt_text(context, id),
         RunOrigin::Shared => say!(
             lang,
@@ -225,7 +224,7 @@ fn attempt_text(context: &Context, id: &str) -> String {
     let branch = context.run.branch();
     let is_latest = branch.name() == format!("{id} {}", context.page_state.work.attempts[id].tries);
     match branch.seed() {
-        _ if !is_latest => say!(lang, "This is an earlier attempt.", "这是之前的一次尝试。"),
+        _ if !is_latest => say!(lang, "This is an earlier answer.", "这是之前的一次作答。"),
         None => say!(
             lang,
             "This is the run that was judged.",

@@ -166,7 +166,7 @@ fn element(id: &str) -> Option<Element> {
     candidates.find(|element: &Element| element.get_attribute("data-point").as_deref() == Some(id))
 }
 
-/// The menu: the element's fields, each action with its commands, and the question.
+/// The menu: each action with its commands, the element's fields, and the question.
 pub(crate) fn menu(context: &Context, offer: &Rc<Offer>) -> Html {
     let close = context.interface.on(|layout| layout.popup = None);
     let item = |label: &str, commands: &[String], act: Callback<()>| {
@@ -199,13 +199,13 @@ pub(crate) fn menu(context: &Context, offer: &Rc<Offer>) -> Html {
     });
     html! {
         <Popup key={offer.id.clone()} label={offer.label.clone()} anchor={Some(offer.anchor.clone())} close={close.clone()}>
+            { for actions }
             if !offer.fields.is_empty() {
+                if !offer.actions.is_empty() { <hr /> }
                 <table class="fields-table">
                     { for offer.fields.iter().map(|(name, value)| html! { <tr><th scope="row">{ name }</th><td>{ value }</td></tr> }) }
                 </table>
-                if !offer.actions.is_empty() { <hr /> }
             }
-            { for actions }
             if let Some(why) = &offer.why { <hr />{ item(why, &[], context.on(PlayerEvent::Explain(offer.id.clone()))) } }
         </Popup>
     }

@@ -88,8 +88,8 @@ fn on_drag(context: &Context, axis: Rc<Axis>) -> Callback<PointerEvent> {
 /// The label that explains the hidden part of the timeline, if it fits.
 fn predict_first_label(unseen: usize, scale: Scale, lang: Lang) -> Html {
     let words = lang.say(
-        "Predict first: the rest shows the answer",
-        "先猜一猜，后面就是答案",
+        "Answer first: the rest shows the answer",
+        "先回答问题，后面就是答案",
     );
     let from = unseen as f64 + 0.2;
     let remaining = 1.0 - scale.share(from);

@@ -12,6 +12,7 @@ use crate::components::{button, download};
 use crate::site::notebooks;
 use crate::site::retention::{Retention, use_retention};
 use crate::site::work::shelf;
+use crate::storage;
 use crate::strings::Lang;
 
 /// The status message after a click.
@@ -49,6 +50,12 @@ pub fn WorkSection(
     let status = use_state_eq(|| StatusMessage::Nothing);
     let name = use_node_ref();
     let keeps_nothing = use_retention() == Retention::Never;
+    let has_work = use_state_eq(|| false);
+    // The page renders this again when you come back from another tab.
+    use_effect({
+        let has_work = has_work.setter();
+        move || has_work.set(is_anything_stored())
+    });
     let doubtful = use_state_eq(Doubtful::default);
     // An import changes the status.
     use_effect_with((*status).clone(), {
@@ -109,6 +116,11 @@ pub fn WorkSection(
                         "This browser stores nothing for this site. To keep your work, export it at the end of each lesson.",
                         "这个浏览器不为本站保存任何内容。要保留进度，请在每课末尾导出那一课的进度。",
                     ) }</p>
+                } else if !*has_work {
+                    <p>{ lang.say(
+                        "What you do here is saved in this browser. If you have exported work in another, open that file.",
+                        "你在这里做的一切都会存在这个浏览器里。如果在别的浏览器里导出过进度，可以在这里打开那个文件。",
+                    ) }</p>
                 } else {
                     <p>{ lang.say(
                         "Your work, notes and review schedule are saved in this browser and nowhere else. Export them as one file, and open that here in any browser.",
@@ -116,18 +128,30 @@ pub fn WorkSection(
                     ) }</p>
                 }
                 { doubtful.view(lang) }
-                <label class="owner">
-                    { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }
-                    <input ref={name} type="text" autocomplete="name" maxlength="80" {onkeydown} />
-                </label>
+                if *has_work {
+                    <label class="owner">
+                        { lang.say("Your name (optional), for the file and its file name", "你的名字（可不填），会写进文件和文件名") }
+                        <input ref={name} type="text" autocomplete="name" maxlength="80" {onkeydown} />
+                    </label>
+                }
                 <p class="do">
-                    { button("btn", lang.say("Export my work", "导出我的进度"), export.reform(|_| ())) }
+                    if *has_work { { button("btn", lang.say("Export my work", "导出我的进度"), export.reform(|_| ())) } }
                     <label class="btn text file">{ lang.say("Open a file", "打开文件") }<input type="file" {onchange} /></label>
                 </p>
                 <p class="said" role="status">{ status_text(&status, pages, lang) }</p>
             </div>
         </section>
     }
+}
+
+/// Whether the storage has more than preferences. A course's entries cannot be listed, so it always may have.
+fn is_anything_stored() -> bool {
+    const PREFERENCES: [&str; 5] = ["theme", "lang", "slash", "reading", "still"];
+    let is_work = |name: &String| {
+        name.strip_prefix("lockstep.")
+            .is_some_and(|it| !PREFERENCES.contains(&it))
+    };
+    storage::course_id().is_some() || storage::names().iter().any(is_work)
 }
 
 async fn import(text: &str, name: &str, pages: &[(String, String)], lang: Lang) -> StatusMessage {

@@ -33,7 +33,7 @@ pub struct SearchProps {
 
 /// The loading state of the index.
 #[derive(Clone, Debug, PartialEq)]
-enum IndexState {
+pub(super) enum IndexState {
     NotLoaded,
     Loading,
     Failed(LoadFailure),
@@ -243,7 +243,7 @@ fn navigate(link: &str) {
 }
 
 /// Downloads the index and, in parallel, the code that reads it.
-async fn load(url: &str) -> Result<Index, LoadFailure> {
+pub(super) async fn load(url: &str) -> Result<Index, LoadFailure> {
     let response = JsFuture::from(gloo::utils::window().fetch_with_str(url));
     optional::load(optional::SITE_SEARCH).await;
     let index = match (text_of(response).await, CODE.get()) {

@@ -1,6 +1,6 @@
 //! The optional part `site_search`: reads the index, and renders the results of a query.
 
-use lesson::Deferred;
+use lesson::{Deferred, Lang};
 use yew::prelude::*;
 
 use super::dialog::MAX_RESULTS;
@@ -23,11 +23,13 @@ pub(super) struct Found {
 pub(super) struct Code {
     pub read: fn(&str) -> Option<Index>,
     pub find: fn(&Index, &str, &Page) -> Vec<Found>,
+    pub paths: fn(&Index, &str, Lang) -> Vec<String>,
 }
 
 const FUNCTIONS: Code = Code {
     read: |text| page_data::read(text).ok(),
     find,
+    paths,
 };
 
 pub(super) static CODE: Deferred<Code> = Deferred::new(FUNCTIONS);
@@ -56,6 +58,21 @@ fn find(index: &Index, question: &str, page: &Page) -> Vec<Found> {
         corrected: corrected.clone().filter(|_| !is_partial),
     });
     notes.into_iter().chain(shown).collect()
+}
+
+fn paths(index: &Index, question: &str, lang: Lang) -> Vec<String> {
+    /// A lesson has an entry for each section, so this is a few dozen lessons.
+    const ENTRIES_MAX: usize = 100;
+    let mut results = index.find_first(question, lang, ENTRIES_MAX);
+    if results.is_empty()
+        && let Some(corrected) = index.corrected(question)
+    {
+        results = index.find_first(&corrected, lang, ENTRIES_MAX);
+    }
+    results
+        .iter()
+        .map(|found| found.entry.path.clone())
+        .collect()
 }
 
 /// One search result.

@@ -124,7 +124,7 @@ pub(super) fn Bench(props: &BenchProps) -> Html {
                     { button("btn text small", lang.say("Format", "格式化"), format) }
                     { props.hints.1.clone() }
                 } else {
-                    { button("btn small open-bench", lang.say("Open the workbench", "打开工作台"), window::opener(id)) }
+                    { button("btn small open-bench", lang.say("Open the editor", "打开编辑器"), window::opener(id)) }
                     { download_button(pane) }
                 }
                 { props.buttons.clone() }
@@ -145,7 +145,7 @@ pub(super) fn Bench(props: &BenchProps) -> Html {
             ..pane.clone()
         })
     });
-    let label = say!(lang, "Workbench: {name}", "工作台：{name}");
+    let label = say!(lang, "Editor: {name}", "编辑器：{name}");
     html! {
         <div ref={frame} class={classes!("bench", is_open.then_some("open"))} role={is_open.then_some("dialog")}
             aria-label={is_open.then_some(label)} tabindex={is_open.then_some("-1")}>

@@ -55,7 +55,7 @@ pub(super) fn view(context: &Context) -> Html {
             <p>{ lang.say("The picture’s numbers. To save or embed the picture, use the ⋯ under it.", "图里的数字。要保存或嵌入图本身，请用图下方的 ⋯。") }</p>
             if context.stage.has_results() {
                 { item(lang.say("Query result (CSV)", "查询结果（CSV）"), Format::Result) }
-                { item(lang.say("Stage data (CSV)", "舞台数据（CSV）"), Format::Csv(numbers.clone())) }
+                { item(lang.say("The picture’s table (CSV)", "图的数据表（CSV）"), Format::Csv(numbers.clone())) }
             } else {
                 { item("CSV", Format::Csv(numbers.clone())) }
             }

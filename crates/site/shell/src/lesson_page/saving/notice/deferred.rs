@@ -200,7 +200,7 @@ fn compare(work: &Rc<SavedWork>, context: &Context) -> Html {
 
 /// The `expected` texts of [`LinkError::Malformed`], with their translations.
 const EXPECTED: [(&str, &str); 7] = [
-    ("a world", "实验台的名字"),
+    ("a world", "系统的名字"),
     ("a seed, a whole number", "种子（整数）"),
     ("a position, a whole number", "位置（整数）"),
     ("a position within the actions", "不超过命令条数的位置"),
@@ -241,7 +241,7 @@ fn link_error(error: &LinkError, lang: Lang) -> String {
         ),
         LinkError::UnknownWorld(world) => say!(
             lang,
-            "This link is for the world `{world}`, which this page does not use. It was not opened.",
+            "This link is for the system `{world}`, which this page does not use. It was not opened.",
             "这个链接是 `{world}` 的运行，与本页不符，所以没有打开。",
         ),
         LinkError::NoCommand { line, command, error } => lang.say(
@@ -262,11 +262,11 @@ fn link_error(error: &LinkError, lang: Lang) -> String {
 
 fn restore_error(error: &RestoreError, lang: Lang) -> String {
     let what = match error {
-        RestoreError::NoMain => say!(lang, "it has no first branch", "没有第一个分支"),
+        RestoreError::NoMain => say!(lang, "it has no first run", "没有第一次运行"),
         RestoreError::NoPlace { branch } => say!(
             lang,
-            "branch {branch} forks from a position that does not exist",
-            "分支 {branch} 的起点不存在",
+            "run {branch} starts from a position that does not exist",
+            "运行 {branch} 的起点不存在",
         ),
         RestoreError::Script {
             branch,
@@ -274,8 +274,8 @@ fn restore_error(error: &RestoreError, lang: Lang) -> String {
             error,
         } => say!(
             lang,
-            "branch {branch}, step `{step}`, {error}",
-            "分支 {branch}，步骤 `{step}`：{error}",
+            "run {branch}, step `{step}`, {error}",
+            "运行 {branch}，步骤 `{step}`：{error}",
         ),
     };
     say!(

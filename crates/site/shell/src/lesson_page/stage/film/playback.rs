@@ -103,13 +103,6 @@ impl Projector {
         }
     }
 
-    /// Plays the whole run, whatever has been reached.
-    pub(in crate::lesson_page) fn play_all(&self) {
-        self.skip();
-        self.0.state.borrow_mut().stop = None;
-        self.send().emit(PlayerEvent::PlayOrPause);
-    }
-
     /// Advances playback, unless that waits for a film or for a caption to be read.
     pub(in crate::lesson_page) fn tick(&self) {
         let is_on = self.0.session.shown().page_state.playback.playing;

@@ -41,7 +41,7 @@ pub(super) fn Menu(props: &MenuProps) -> Html {
     };
     html! {
         <details class="runs" {onkeydown}>
-            <summary class="btn small" title={props.lang.say("Runs and attempts", "运行与尝试")}>{ &props.name }{ icon(Icon::Next) }</summary>
+            <summary class="btn small" title={props.lang.say("Runs", "各次运行")}>{ &props.name }{ icon(Icon::Next) }</summary>
             <div class="runs-menu">{ props.children.clone() }</div>
         </details>
     }
