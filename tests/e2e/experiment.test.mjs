@@ -130,7 +130,7 @@ test('a playground makes its run an experiment, and a point plays in view and le
     await page.locator('.stage .lesson-run').getByText(/Policy round-robin: /).waitFor();
     await page.waitForFunction(() => document.querySelector('.stage').getBoundingClientRect().top >= 0);
     await page.locator('.terminal .command').getByText('b round-robin').waitFor();
-    await block.getByRole('button', { name: 'Go to the player' }).click();
+    await block.getByRole('button', { name: 'Go to the picture' }).click();
     await page.locator('.stage :focus').waitFor();
     await page.getByRole('button', { name: 'Show yours' }).click();
     await page.locator('.terminal .command').getByText('b round-robin').waitFor({ state: 'detached' });

@@ -148,7 +148,7 @@ test('text typed before the program loads is visible at once, and is highlighted
     const released = new Promise((resume) => { release = resume; });
     await page.route(raft, (route) => released.then(() => route.continue()));
     await page.goto(new URL(LESSON.en, page.url()).href);
-    const field = page.locator('.prose > .cell .field').first();
+    const field = page.locator('#five .field');
     const isTransparent = () => field.locator('textarea').evaluate((it) => getComputedStyle(it).color === 'rgba(0, 0, 0, 0)');
     await field.locator('textarea').fill('# typed early');
     assert.equal(await isTransparent(), false);

@@ -40,7 +40,7 @@ test('a lesson’s picture runs until you pause it, and a step, an action and Un
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const paused = await position(page);
     assert.equal(await page.evaluate(() => localStorage.getItem('lockstep.work.new-leader')), null, 'watching is no work');
-    await page.locator('.stage button[aria-label=Step]').click();
+    await page.locator('.stage button[aria-label="Step forward"]').click();
     await page.locator(`.scrubber[aria-valuenow="${paused + 1}"]`).waitFor();
     const before = await picture(page);
     await crash(page, 4);

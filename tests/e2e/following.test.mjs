@@ -198,7 +198,8 @@ test('a reload, a link and an image have the dragged figure, and the next cell d
     const copied = await link;
     await reloads(page, () => page.reload());
     await isShown();
-    await read(page, 'others');
+    await scrollTo(page, '#others', 200);
+    await page.locator('.stage .goals').waitFor();
     assert.equal(await page.locator('.reset-figure, .stage-head, .lesson-run').count(), 0);
     await page.goto(await address('icon.svg'));
     await page.evaluate(() => localStorage.clear());

@@ -27,8 +27,9 @@ test('by keyboard, a wrong move is carried out and undone, and the right ones wi
   visit('lessons/revisions/', {}, async (page) => {
     await goTo(page, 'roll-back');
     assert.ok(!await page.locator('#roll-back textarea').isVisible());
-    await page.getByRole('slider', { name: /compact/i }).press('End');
-    await page.locator('.goals li.missed', { hasText: 'Revision 4 is readable' }).waitFor();
+    assert.equal(await page.getByRole('slider', { name: /compact/i }).count(), 0, 'a compaction could only lose');
+    await object(page, 'restore limit 2.0').press('Enter');
+    await answerIs(page, 'roll-back', 'put limit 100');
     await page.locator('.stage').getByRole('button', { name: 'Undo' }).press('Enter');
     await answerIs(page, 'roll-back', '');
     for (const id of ['restore limit 4.0', 'restore owner 3.0', 'delete notice']) await object(page, id).press('Enter');

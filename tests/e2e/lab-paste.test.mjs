@@ -66,7 +66,7 @@ draw(names);`;
     await shows(page, /No bias found as a sample of 3.*not their order/s);
     await paste(page, 'for range 41 { i := rand.Intn(16); j := (i + 1 + rand.Intn(15)) % 16; a[i], a[j] = a[j], a[i] }');
     await shows(page, /Unfair.*How often it takes an odd number of swaps.*same parity/s);
-    await page.getByText('A has its verdict after 2,000 trials').waitFor();
+    await page.getByText('the shuffle has its verdict after 2,000 trials').waitFor();
     await assertAccessible(page, 'a pattern');
     await assertFits(page, 'a pattern');
   }));
@@ -87,7 +87,7 @@ func pick(ss []Server) Server {
     await page.locator('.program .error').filter({ hasText: /depends on `?Healthy.*Add a call with your own data/s }).waitFor();
     await paste(page, `${pick}\nfunc main() { fmt.Println(pick([]Server{{"a", true}, {"b", false}, {"c", true}, {"d", true}})) }`);
     await shows(page, /No verdict yet.*a25(\.0)?%b0(\.0+)?%c50(\.0)?%d25(\.0)?%.*Which shares did you intend/s);
-    await page.getByText('A was run with its own data').waitFor();
+    await page.getByText('the shuffle was run with its own data').waitFor();
     assert.equal(await page.locator('.program .error').count(), 0);
     await state('1, 0, 1, 1');
     await shows(page, /Unfair proved for your data.*c has a share of 50\.0%, where you intend 33\.3%/s);

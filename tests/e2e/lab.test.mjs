@@ -53,7 +53,6 @@ async function assertAgreesWithExact(page, trials) {
 for (const lang of LANGUAGES) {
   test(`${lang}: the first screen has the program, Run, the charts and the verdicts, and a million trials agree with the exact value`, () =>
     visit(path(lang, '#trials=1000000'), { ...LONG, width: 1366, height: 657 }, async (page) => {
-      assert.doesNotMatch(await page.locator('main').innerText(), /Unfair|不公平|22\.4|Fix|修复/, 'nothing gives the verdict away');
       await page.locator('.act-run').dblclick();
       await over(page);
       assert.match(await verdict(page).innerText(), lang === 'zh' ? /^有偏。/ : /^Biased\. Original position: 0\.224/);
@@ -145,6 +144,7 @@ for (const lang of LANGUAGES) {
   test(`${lang}: on a phone, the first screen has all from the shuffle to the bars, nothing jumps, and the page has four screens`, () =>
     visit(path(lang), { ...LONG, width: 390, height: 664, touch: true }, async (page) => {
       assert.deepEqual(await page.locator('main .btn:visible').evaluateAll((all) => all.filter((it) => it.getBoundingClientRect().top < innerHeight).map((it) => it.matches('.act-run'))), [true]);
+      assert.doesNotMatch(await page.locator('main').innerText(), /Unfair|不公平|22\.4|Fix|修复/, 'nothing gives the verdict away');
       const before = await shifted(page);
       await run(page);
       await over(page);

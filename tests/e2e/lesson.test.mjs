@@ -133,7 +133,7 @@ test('an empty cell offers a command that runs', () =>
     assert.match(await cell.locator('.printed').innerText(), /列表 /);
   }));
 
-for (const [lesson, field] of [['lessons/phrase-queries/', 'Your text'], ['zh/lessons/phrase-queries/', '你的文本']]) {
+for (const [lesson, field] of [['lessons/phrase-queries/', 'Add your documents'], ['zh/lessons/phrase-queries/', '添加自己的文档']]) {
   test(`a text too long for a cell is refused, and the message names the field for long texts: ${lesson}`, () =>
     visit(lesson, { language: lesson.startsWith('zh') ? 'zh' : 'en' }, async (page) => {
       const cell = cells(page).first();
@@ -144,11 +144,12 @@ for (const [lesson, field] of [['lessons/phrase-queries/', 'Your text'], ['zh/le
         area.dispatchEvent(new InputEvent('input', { bubbles: true }));
       }, '天气很好 '.repeat(20_000));
       await page.locator('.too-long[role=alert]').waitFor();
-      assert.match(await page.locator('.too-long').innerText(), /200 KB.*(field for long texts|页面末尾的文本框)/s);
+      assert.match(await page.locator('.too-long').innerText(), new RegExp(`200 KB.*${field}`, 's'));
       assert.equal(await cell.locator('textarea').inputValue(), before, 'the cell is unchanged');
-      assert.equal(await page.getByLabel(field).count(), 1);
       await cell.locator('textarea').fill(`${before}\n`);
       await page.locator('.too-long').waitFor({ state: 'detached' });
+      await page.locator('.do > a[href$="play/search/"]').click();
+      await page.locator('summary', { hasText: field }).waitFor();
     }));
 }
 

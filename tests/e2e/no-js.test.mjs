@@ -24,7 +24,7 @@ for (const lang of LANGUAGES) {
       await assertReadable(page);
       // Without JavaScript the list would load all its thumbnails at once, so one language will do.
       if (lang !== 'en') return;
-      await page.locator('.all-lessons a').click();
+      await page.getByRole('link', { name: /^All \d+ lessons$/ }).click();
       assert.match(await page.locator('h1').innerText(), /\d+ lessons/);
       const row = page.locator('.part li', { has: page.locator('a.row[href$="/hierarchical-wheel/"]') });
       assert.ok((await row.locator('.row-summary').innerText()).length > 20);

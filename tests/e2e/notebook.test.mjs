@@ -122,7 +122,7 @@ test('a chart of another world is shared with its table, and a reader on a phone
 });
 
 test('a question without a probe can be answered, and a double click hands in one file', () =>
-  visit(linkTo(TALK.replace(/^(probe|prints): .*\n/gm, '')), {}, async (page) => {
+  visit(linkTo(TALK.replace(/^probe: .*\nprints: .*\n/m, '')), {}, async (page) => {
     assert.equal(await page.locator('.visiting details').count(), 0);
     await answer(page.locator('#next'));
     const files = [];

@@ -32,8 +32,9 @@ export async function assertPanelsFit(page, walk = () => page.evaluate(goBack)) 
 // Runs in the page: wakes each cell's figure in the text, and returns their faults.
 async function inspectFigures() {
   const slots = [...document.querySelectorAll('.figure-slot')];
+  const isBelow = (cell, slot) => cell.compareDocumentPosition(slot) & Node.DOCUMENT_POSITION_FOLLOWING;
   const ofCell = (cell) => slots.find((slot) => slot.dataset.slot === cell.id)
-    ?? (cell.previousElementSibling === slots[0] ? slots[0] : cell.nextElementSibling.querySelector('.figure-slot'));
+    ?? (cell.previousElementSibling === slots[0] ? slots[0] : slots.find((slot) => isBelow(cell, slot)));
   const faults = [];
   let hasPanel = false;
   for (const cell of document.querySelectorAll('.prose > .cell')) {
@@ -47,7 +48,9 @@ async function inspectFigures() {
     hasPanel ||= scene !== null;
     if (scene && globalThis.medianLabel(scene) < 11) found.push(`its median label has ${globalThis.medianLabel(scene)} px`);
     if (scene && caption.scrollHeight > caption.clientHeight + 1) found.push('its caption is cropped');
-    if (slot.offsetHeight > parseFloat(getComputedStyle(slot).minHeight) + 1) found.push('it outgrows its space');
+    // A game's goals stand in the padding.
+    const { minHeight, paddingTop } = getComputedStyle(slot);
+    if (slot.offsetHeight > parseFloat(minHeight) + parseFloat(paddingTop) + 1) found.push('it outgrows its space');
     faults.push(...found.map((fault) => `${cell.id}: ${fault}`));
   }
   return hasPanel ? faults : ['no cell shows a compact panel'];

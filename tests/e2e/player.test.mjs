@@ -127,6 +127,7 @@ test('the keyboard points at an answer, and the focus returns to the question', 
     const question = page.locator('.predict:has(.by-name)').first();
     await question.locator('xpath=preceding::*[contains(@class, "cell")][@id][1]').locator('header button').dispatchEvent('click');
     await followed(page);
+    await question.locator('.by-name > summary').press('Enter');
     await question.locator('button[aria-pressed]').press('Enter');
     await page.locator('[data-point="n1"]:focus').press('ArrowDown');
     await page.locator('[data-point="n2"]:focus').press('Enter');
@@ -148,6 +149,7 @@ test('a skipped question leads back to its moment, the menu has only the lesson\
   visit('lessons/log-replication/', LAPTOP, async (page) => {
     await page.locator('#answered header button').click();
     await page.locator('#recap summary').click();
+    await page.locator('#waits .by-name > summary').click();
     await page.locator('#waits').getByRole('button', { name: 'Point at it' }).click();
     await node(page, '2->1').waitFor();
     await page.locator('.pointing button').click();

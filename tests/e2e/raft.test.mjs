@@ -36,8 +36,7 @@ test('a bug from a real project is replayed, and compared with the fixed run', (
     await page.locator('.workshop > summary').click();
     const ghost = page.locator('#case-not-applied');
     await ghost.getByRole('button', { name: '重放' }).click();
-    await tab(page, 'not-applied').waitFor();
-    assert.match(await page.locator('.stage .description').first().innerText(), /违反了领导者完备性/);
+    await page.locator('.stage .description', { hasText: '违反了领导者完备性' }).waitFor();
     await ghost.getByRole('button', { name: '并排对照' }).click();
     await tab(page, 'not-applied fixed').waitFor();
     assert.equal(await page.locator('.pics.two .pic').count(), 2);
@@ -60,8 +59,7 @@ test('an etcd-raft trace plays on the stage, and an invalid file is reported wit
     const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
     const input = page.locator('.workshop input[type=file]');
     await input.setInputFiles(file('own.txt', TRACE));
-    await tab(page, 'own').waitFor();
-    assert.equal(await page.locator('.scrubber').getAttribute('aria-valuemax'), '3');
+    await page.locator('.scrubber[aria-valuemax="3"]').waitFor();
     assert.match(await page.locator('.workshop').innerText(), /own\.txt 第 2 行/);
     await page.locator('.scrubber').press('End');
     await page.waitForFunction(() => /n1/.test(document.querySelector('.stage .description [role=status]').innerText));

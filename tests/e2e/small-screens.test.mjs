@@ -88,7 +88,7 @@ test('the first touch on a still acts, and an answer or a run brings its figure 
 
     await page.locator('#five textarea').fill('start 3');
     await page.locator('#five header button').tap();
-    await slot(page, 'five').locator('.stage .runs').waitFor();
+    await slot(page, 'first').locator('.stage .runs').waitFor();
     await followed(page);
     assert.ok(await isInSight(page.locator('.stage')));
     assert.ok(await page.locator('.stage .scene').evaluate(medianLabel) >= 11, 'a bar does not shrink the picture');

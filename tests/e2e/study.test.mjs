@@ -4,7 +4,7 @@
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { exportItem, fromMenu } from './menu.mjs';
+import { exportItem } from './menu.mjs';
 import { reloadAtTop } from './reader.mjs';
 import { address, assertAccessible, assertFits, drawn, reloads, settled, visit } from './site.mjs';
 import { answer } from './walkthrough.mjs';

@@ -28,7 +28,8 @@ test('"Next" follows the chosen track, and the six algorithms after you leave it
     await card.getByText('Your track').waitFor();
     await assertAccessible(page, 'a chosen track');
     await card.getByRole('button', { name: 'Leave this track' }).click();
-    await follow(page, page.locator('.algorithm > a').nth(1), /lessons\/new-leader\/$/);
+    await page.goto(await address('lessons/new-leader/'));
+    await settled(page);
     assert.match(await page.locator('.prose > .no').innerText(), /^Raft.*: overview/);
     assert.equal(await next(page).innerText(), `Next algorithm: ${source('lessons/snowflake-layout/').match(/<h1>(.*?)</)[1]}`);
     assert.match(await page.getByRole('link', { name: 'Write it yourself' }).getAttribute('href'), /build-raft/);

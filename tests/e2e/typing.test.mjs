@@ -4,7 +4,6 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { fromMenu } from './menu.mjs';
 import { editorOf, readOnTo } from './reader.mjs';
 import { drawn, reloads, visit } from './site.mjs';
 

@@ -78,6 +78,7 @@ test('pointing at the picture answers at once, and marks the chosen and the righ
   visit('lessons/new-leader/', {}, async (page) => {
     await page.locator('.scrubber').press('End');
     const question = page.locator('.predict:has(.by-name)').first();
+    await question.locator('.by-name > summary').click();
     await question.getByRole('button', { name: 'Point at it in the picture' }).click();
     await page.locator('#stage-panel [data-point="n1"]').first().dispatchEvent('click');
     await question.locator('.tag', { hasText: 'answered, incorrect' }).waitFor();

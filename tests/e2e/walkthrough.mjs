@@ -131,7 +131,8 @@ async function walk({ all, one, until, press, slider, position, seek }) {
     finish: {
       learned: one('#finish .learned').innerText,
       listed: all('#finish li').length,
-      unanswered: all('.predict, .challenge').filter((block) => !isInFold(block)).length,
+      // A lesson with exercises counts only those.
+      unanswered: all(one('.exercise') ? '.exercise' : '.predict, .challenge').filter((block) => !isInFold(block)).length,
       next: one('#finish a.btn.solid').getAttribute('href'),
     },
     challenges: all('.challenge').length,

@@ -177,7 +177,7 @@ fn is_in_played_game(was: &Recorded, now: &Page) -> bool {
 
 /// A notice that names a changed command excuses only what it can explain.
 fn run_differences(was: &Recorded, now: &Page, form: Form) -> Vec<String> {
-    if form == Form::Storage && is_in_played_game(was, now) {
+    if matches!(form, Form::Storage | Form::SavedWork) && is_in_played_game(was, now) {
         return Vec::new();
     }
     let mut wrong = Vec::new();

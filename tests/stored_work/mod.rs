@@ -25,9 +25,10 @@ struct Entry {
     link: Option<String>,
     embed: Option<String>,
     stored: Option<BTreeMap<String, String>>,
+    #[serde(rename = "notebook")]
     saved_work: Option<String>,
     /// The pages that its release left out of the exported file.
-    #[serde(default)]
+    #[serde(default, rename = "notInNotebook")]
     not_in_work: Vec<String>,
     shown: BTreeMap<String, Value>,
 }

@@ -25,7 +25,9 @@ const focusKeeper = new MutationObserver(() => {
   const isLost = document.activeElement === document.body || document.activeElement === focusedControl;
   // The page moves the focus itself when the workbench opens or closes.
   if (!isLost || (focusedBench && focusedBench.matches('.open') !== wasInWorkbench)) return;
-  const heir = focusedBench ? focusedBench.querySelector('.check') : document.getElementById('play-button');
+  // An item of the menu of runs may have turned into a field. The menu would close if the focus left it.
+  const onStage = document.querySelector('.runs[open] input') ?? document.getElementById('play-button');
+  const heir = focusedBench ? focusedBench.querySelector('.check') : onStage;
   if (heir instanceof HTMLElement) heir.focus({ preventScroll: true });
 });
 

@@ -272,7 +272,7 @@ pub(crate) fn ShuffleLaboratory(
                 <Editor {lang} settings={lab.settings.clone()} side={0} theirs={theirs[0]} mistake={panes[0].mistake.clone()} judged={findings[0].lines} accept={accept.clone()} change={change.clone()} start={start.clone()} offers_fix={has_started} on_output={show_output.reform(Some)} />
                 <div class="ask">
                     { panel::length_slider(&lab.settings, &change, lang) }
-                    <RunButton {lang} is_running={progress::can_stop(lab)} ended_early={enough != [None, None]} start={start.clone()} {stop} />
+                    <RunButton {lang} is_running={lab.is_counting()} ended_early={enough != [None, None]} start={start.clone()} {stop} />
                 </div>
             </div>
             <section class="board" id="results" aria-label={lang.say("Results", "结果")}>

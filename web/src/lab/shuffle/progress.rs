@@ -5,7 +5,7 @@ use shuffle_world::script::ScriptError;
 use shuffle_world::trials::Inconclusive;
 use yew::prelude::*;
 
-use super::state::{LabState, Phase, Preview};
+use super::state::{LabState, Phase};
 use crate::strings::{Lang, times};
 
 /// The status of the laboratory.
@@ -46,11 +46,6 @@ impl RunStatus {
             RunStatus::Nothing
         }
     }
-}
-
-/// Whether trials are running, or the preview of a link is.
-pub(super) fn can_stop(lab: &LabState) -> bool {
-    lab.is_counting() || lab.look.as_ref().is_some_and(Preview::is_busy)
 }
 
 #[derive(PartialEq, Properties)]
@@ -124,7 +119,7 @@ pub(super) fn status(
                 ) }</span>
             }
             if let (RunStatus::Counting, Some(open)) = (doing, open) { <span>{ undecided_text(open, lang) }</span> }
-            if !lab.earlier.is_empty() && !can_stop(lab) {
+            if !lab.earlier.is_empty() && !lab.is_counting() {
                 <button class="btn text small" type="button" onclick={back.reform(|_| ())}>{ lang.say("Back to the last run", "回到上一次运行") }</button>
             }
         </p>

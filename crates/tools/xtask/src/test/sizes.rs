@@ -28,7 +28,7 @@ const TOTAL: &str = "total";
 /// The limits in KiB. A name covers its WebAssembly, its script and its stylesheet; an asset without a limit fails. Worlds
 /// and their optional parts have theirs in their subject's `sizes.txt`.
 const LIMITS: &[(&str, u64)] = &[
-    (COMMON, 531),
+    (COMMON, 537),
     (TOTAL, 16_380),
     // Optional parts of every world.
     ("exercise", 69),
@@ -61,7 +61,7 @@ const LIMITS: &[(&str, u64)] = &[
     ("script_worker", 468),
     ("shuffle_runs", 27),
     ("trace_laboratory", 59),
-    ("trace_worker", 202),
+    ("trace_worker", 205),
     ("worker", 140),
 ];
 

@@ -68,8 +68,8 @@ fn too_long_message(bytes: usize, lang: Lang) -> String {
     let (bytes, most) = (bytes.div_ceil(1_000), TEXT_MAX / 1_000);
     say!(
         lang,
-        "That is too long for a cell: {bytes} KB, and the limit is {most} KB. The cell is unchanged. The search lessons \
-         have a field for long texts at the end of the page.",
-        "单元格里放不下：{bytes} KB，最多 {most} KB，单元格的内容没有变。要搜索一篇长文，请用搜索课程页面末尾的文本框。"
+        "That is too long for a cell: {bytes} KB, and the limit is {most} KB. The cell is unchanged. The search playground \
+         has a field for long texts, Add your documents.",
+        "单元格里放不下：{bytes} KB，最多 {most} KB，单元格的内容没有变。要搜索一篇长文，请用搜索演练场里的“添加自己的文档”。"
     )
 }

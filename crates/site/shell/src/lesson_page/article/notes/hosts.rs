@@ -17,9 +17,11 @@ pub(super) fn insert(lesson: &Lesson) -> Vec<Element> {
     else {
         return Vec::new();
     };
-    // Each block is one element, and only figures and the learner's own cells stand between them.
+    // Each block is one element, and only figures, the learner's own cells and the sources stand between them and the end.
     let is_block = |element: &Element| {
-        !element.matches(".cell, .figure-slot").unwrap_or(false)
+        !element
+            .matches(".cell, .figure-slot, .sources")
+            .unwrap_or(false)
             || lesson.block(&element.id()).is_some()
     };
     let above = std::iter::successors(
