@@ -25,14 +25,15 @@ const inSight = (target) => target.evaluate((element) => {
   return top >= 0 && bottom <= innerHeight;
 });
 
-// The cumulative layout shift since the page was opened.
-const shifted = (page) => page.evaluate(() => new Promise((told) => {
+// The cumulative layout shift since the page was opened, but for that within the element `except`.
+const shifted = (page, except) => page.evaluate((except) => new Promise((told) => {
   let sum = 0;
+  const isExcepted = ({ node }) => except && (!node?.isConnected || document.querySelector(except).contains(node));
   new PerformanceObserver((list) => {
-    for (const { value, hadRecentInput } of list.getEntries()) if (!hadRecentInput) sum += value;
+    for (const { value, hadRecentInput, sources } of list.getEntries()) if (!hadRecentInput && !sources.every(isExcepted)) sum += value;
   }).observe({ type: 'layout-shift', buffered: true });
   setTimeout(() => told(sum), 100);
-}));
+}), except);
 
 // An element's measured share, its exact probability, and their distance in standard errors.
 async function against(page, side = 0) {
@@ -233,7 +234,8 @@ for (const lang of LANGUAGES) {
   test(`${lang}: a link with a custom program opens without layout shift`, () =>
     visit(path(lang, '#a=program:swap(a,0,rand(2))'), {}, async (page) => {
       await ownProgram(page);
-      const shift = await shifted(page);
+      // The results of the link's preview are added below its bars, whenever they arrive.
+      const shift = await shifted(page, '.board');
       assert.ok(shift <= 0.02, `layout shift ${shift}`);
     }));
 }

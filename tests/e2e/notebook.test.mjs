@@ -130,7 +130,7 @@ test('a question without a probe can be answered, and a double click hands in on
     await page.getByLabel('Your name').fill('Ada');
     await page.getByRole('button', { name: 'Download my answers' }).dblclick();
     await downloaded(page, 'Download');
-    assert.deepEqual(files.slice(0, 2), ['Ada.work.md', 'counters.md']);
+    assert.deepEqual(files.slice(0, 2), ['Ada.work.md', 'counters-计数器.md']);
   }));
 
 test('markup and javascript: links stay text', () => {

@@ -60,7 +60,7 @@ test('an etcd-raft trace plays on the stage, and an invalid file is reported wit
     const input = page.locator('.workshop input[type=file]');
     await input.setInputFiles(file('own.txt', TRACE));
     await page.locator('.scrubber[aria-valuemax="3"]').waitFor();
-    assert.match(await page.locator('.workshop').innerText(), /own\.txt 第 2 行/);
+    await page.locator('.workshop', { hasText: 'own.txt 第 2 行' }).waitFor();
     await page.locator('.scrubber').press('End');
     await page.waitForFunction(() => /n1/.test(document.querySelector('.stage .description [role=status]').innerText));
     await input.setInputFiles(file('none.txt', 'add-nodes 3\n'));

@@ -86,9 +86,9 @@ test('the first touch on a still acts, and an answer or a run brings its figure 
     await opening.locator('.stage .reset-figure').waitFor();
     await question.locator('.still-figure .figure-name', { hasText: 'incorrect' }).waitFor();
 
-    await page.locator('#five textarea').fill('start 3');
-    await page.locator('#five header button').tap();
-    await slot(page, 'first').locator('.stage .runs').waitFor();
+    await page.locator('#votes textarea').fill('start 3');
+    await page.locator('#votes header button').tap();
+    await slot(page, 'votes').locator('.stage .runs').waitFor();
     await followed(page);
     assert.ok(await isInSight(page.locator('.stage')));
     assert.ok(await page.locator('.stage .scene').evaluate(medianLabel) >= 11, 'a bar does not shrink the picture');

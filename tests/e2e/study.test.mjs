@@ -230,7 +230,6 @@ test('work, notes and reviews follow a split, and the search and the list of les
 
     await page.goto(await address('lessons/'));
     await settled(page);
-    await page.locator('.chapter summary', { hasText: 'Timers' }).click();
     assert.match(await page.getByRole('link', { name: 'Your notes' }).getAttribute('href'), /hierarchical-wheel/);
     await page.keyboard.press('/');
     await page.getByRole('combobox').fill('odometer');

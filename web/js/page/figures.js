@@ -111,8 +111,10 @@ function notePress(event) {
  * Takes you to the slot of a link's figure. It goes by name, because the page may not have rendered its stage there yet.
  * @param {string} name
  */
-export function revealSlot(name) {
+export function revealSlot(name, framesLeft = 60) {
   const slot = document.querySelector(`.figure-slot[data-slot="${CSS.escape(name)}"]`);
+  // An open question may have a slot only because of the link, so that can be missing too.
+  if (!slot && framesLeft > 0) return void requestAnimationFrame(() => revealSlot(name, framesLeft - 1));
   liftVeilOver(slot);
   revealFigure('instant', slot);
 }

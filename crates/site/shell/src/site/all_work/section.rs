@@ -168,7 +168,7 @@ async fn import(text: &str, name: &str, pages: &[(String, String)], lang: Lang) 
     StatusMessage::Opened(report)
 }
 
-/// Imports a file of exported work, and says what has come of it. `pages` is as in [`WorkSectionProps`].
+/// Imports a file of exported work, and says what has come of it. `pages` is as in `WorkSectionProps`.
 pub async fn open_export(text: &str, name: &str, pages: &[(String, String)], lang: Lang) -> String {
     status_text(&import(text, name, pages, lang).await, pages, lang)
 }
