@@ -19,13 +19,13 @@ const WHEEL = readFileSync(new URL('../lessons/build-timers/en.md', import.meta.
 
 const NOTEBOOK = `---
 format: 1
-title: Why we run at 70%
 world: load
 ---
+# Why we run at 70%
 
-Our ten servers look idle, and finance has asked why. Here is what our users would see at **95%**:
+Our servers look idle, and finance has asked why. Here is what our users would see at **95%**:
 
-\`\`\`cell #busy show=queues
+\`\`\`load #busy show=queues
 a random
 load 95%
 run 60s
@@ -69,8 +69,7 @@ try {
   await page.evaluate((entry) => localStorage.setItem('lockstep.notebook.example', entry), JSON.stringify(stored));
   await page.setViewportSize({ width: 1280, height: 1000 });
   await page.goto(`${site.url}notebooks/load/?id=example`, { waitUntil: 'networkidle' });
-  await page.locator('#curve').getByRole('button', { name: /^Run/ }).click();
-  await page.waitForFunction(() => localStorage.getItem('lockstep.notebook.example').includes('| 90%'));
+  await page.locator('#curve').getByRole('button', { name: '200 done' }).waitFor();
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForTimeout(1000);
   await save(page, 'notebook');

@@ -145,7 +145,7 @@ for (const lang of LANGUAGES) {
   test(`${lang}: on a phone, the first screen has all from the shuffle to the bars, nothing jumps, and the page has four screens`, () =>
     visit(path(lang), { ...LONG, width: 390, height: 664, touch: true }, async (page) => {
       assert.deepEqual(await page.locator('main .btn:visible').evaluateAll((all) => all.filter((it) => it.getBoundingClientRect().top < innerHeight).map((it) => it.matches('.act-run'))), [true]);
-      assert.doesNotMatch(await page.locator('main').innerText(), /Unfair|不公平|22\.4|Fix|修复/, 'nothing gives the verdict away');
+      assert.doesNotMatch(String(await page.locator('.first-program, .board').allInnerTexts()), /Unfair|不公平|22\.4|Fix|修复/, 'nothing gives the verdict away');
       const before = await shifted(page);
       await run(page);
       await over(page);

@@ -89,6 +89,6 @@ test('the etcd playground runs a command from its terminal', async () => {
 test('in a narrow window, the stage goes to the figure that you scroll to', async () => {
   await browser.resize({ width: 500, height: 700 });
   await open('lessons/revisions/');
-  await browser.run(() => document.querySelector('[data-slot=others]').scrollIntoView({ block: 'center' }));
-  await browser.until(() => document.querySelector('[data-slot=others] .stage .scene')?.getScreenCTM().a > 0.95);
+  await browser.run(() => document.querySelector('[data-slot=deleted]').scrollIntoView({ block: 'center' }));
+  await browser.until(() => document.querySelector('[data-slot=deleted] .stage .scene')?.getScreenCTM().a > 0.95);
 });

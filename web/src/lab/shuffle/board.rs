@@ -23,17 +23,19 @@ pub(super) struct MoreChartsProps {
 #[component]
 pub(super) fn MoreCharts(MoreChartsProps { lang, children }: &MoreChartsProps) -> Html {
     let is_open = use_state_eq(|| false);
-    let ontoggle = {
-        let is_open = is_open.setter();
-        move |event: Event| {
-            let target = event.target_unchecked_into::<web_sys::Element>();
-            if target.class_name().contains("more-charts") {
-                is_open.set(target.has_attribute("open"));
-            }
-        }
+    let fold = use_node_ref();
+    let follow = {
+        let (is_open, fold) = (is_open.setter(), fold.clone());
+        Callback::from(move |()| {
+            let fold = fold.cast::<web_sys::Element>();
+            is_open.set(fold.is_some_and(|it| it.has_attribute("open")));
+        })
     };
+    let ontoggle = follow.reform(|_: Event| ());
+    // It may have been opened before the program had loaded.
+    use_effect_with((), move |()| follow.emit(()));
     html! {
-        <details class="on-request more-charts needs-script" {ontoggle}>
+        <details ref={fold} class="on-request more-charts needs-script" {ontoggle}>
             <summary>{ lang.say("More charts: swaps, whole orders, and servers", "更多图表：交换过程、整体顺序和服务器") }</summary>
             if *is_open { { children.clone() } }
         </details>
