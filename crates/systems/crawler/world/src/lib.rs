@@ -3,5 +3,5 @@
 pub mod crawler;
 
 world_kit::declare! {
-    crawler::CrawlerWorld, digest 0x4154_b00e_2b28_0b20;
+    crawler::CrawlerWorld, digest 0x42aa_f0be_e669_fd2e;
 }
