@@ -49,7 +49,7 @@ fn read_stage_page() -> (Page, Assets) {
 
 /// Hydrates one of the pages around the lessons.
 pub fn start_site() {
-    hydrate_view(|page, assets, content| views::site(page, assets, content));
+    hydrate_view(views::site);
 }
 
 /// Hydrates the shuffle laboratory.
