@@ -60,6 +60,9 @@ pub mod sql;
 #[cfg(feature = "histories")]
 pub mod histories;
 
+#[cfg(all(feature = "survey", not(target_arch = "wasm32")))]
+pub mod survey;
+
 /// A benchmark area: its name, and the function that adds its rows.
 pub type Area = (&'static str, fn(&mut Report));
 

@@ -24,6 +24,8 @@ mod native {
         while let Some(arg) = args.next() {
             match arg.as_str() {
                 "--json" => json = true,
+                #[cfg(feature = "survey")]
+                "--survey" => return bench::survey::print(args.next().as_deref()),
                 "--wasm" => wasm = read(&args.next().ok_or("--wasm wants a file")?)?,
                 _ if arg.starts_with('-') => return Err(format!("unknown option {arg}")),
                 _ => names.push(arg),

@@ -1,9 +1,9 @@
 //! `cargo xtask bench [area..] [--wasm]`: runs the `bench` binary natively, and with `--wasm` in a browser first.
-//! `--pages` and `--weights` measure the built site instead.
+//! `--pages` and `--weights` measure the built site instead, and `--survey` everything that users wait for.
 
 use crate::browser::node;
 use crate::build::programs::bind;
-use crate::process::{WASM, cargo, delegate, dist, output, root, run as must_run};
+use crate::process::{WASM, cargo, delegate, dist, executable, output, root, run as must_run};
 use crate::test::sizes;
 use crate::{build, install};
 use anyhow::{Context, Result, ensure};
@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 pub(crate) const HELP: &str = "\
 Usage: cargo xtask bench [area..] [--wasm]
+       cargo xtask bench --survey [word..]
        cargo xtask bench --pages
        cargo xtask bench --weights
 
@@ -23,6 +24,7 @@ speed relative to it, and the goal, as soon as its area ends. The areas are the 
 Absolute times vary with the machine and its load, so compare the ratios.
 
   --wasm      also measure in headless Chromium, and print the slowdown of WebAssembly
+  --survey    build the site and the program, time every feature at two sizes, and rank the waits; words choose rows
   --pages     measure the pages in dist/ instead: load time and responsiveness
   --weights   measure the pages in dist/ instead: their size after brotli at its highest level";
 
@@ -31,16 +33,25 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     let mut wasm = false;
     let mut pages = false;
     let mut weights = false;
+    let mut is_survey = false;
     let mut parser = lexopt::Parser::from_args(args);
     while let Some(arg) = parser.next()? {
         use lexopt::prelude::*;
         match arg {
             Long("wasm") => wasm = true,
+            Long("survey") => is_survey = true,
             Long("pages") => pages = true,
             Long("weights") => weights = true,
             Value(area) => areas.push(area.string()?),
             _ => return Err(arg.unexpected().into()),
         }
+    }
+    if is_survey {
+        ensure!(
+            !(wasm || pages || weights),
+            "--survey takes no other option"
+        );
+        return survey(&areas);
     }
     if pages || weights {
         ensure!(
@@ -73,12 +84,45 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     delegate(&mut native)
 }
 
-/// Measures the built site in Chromium, with tests/e2e/speed.mjs and Lighthouse.
-fn measure_pages() -> Result<ExitCode> {
+/// Runs the rows of tests/survey that have one of these words, or all.
+fn survey(words: &[String]) -> Result<ExitCode> {
+    install_browser()?;
+    build::build(build::Profile::Release)?;
+    let mut compile = cargo();
+    compile.args([
+        "build",
+        "--release",
+        "-p",
+        "lockstep",
+        "-p",
+        "bench",
+        "--bins",
+    ]);
+    compile.args(["--no-default-features", "--features=bench/survey"]);
+    compile.args(["--message-format", "json-render-diagnostics"]);
+    compile.env(
+        "LOCKSTEP_ASSETS",
+        build::assets_dir(build::Profile::Release),
+    );
+    let built = output(&mut compile)?;
+    let mut survey = node(&root().join("tests/survey/all.mjs"), &[]);
+    for (variable, name) in [("LOCKSTEP", "lockstep"), ("BENCH", "bench")] {
+        let program = executable(&built, name).with_context(|| format!("cargo built no {name}"))?;
+        survey.env(variable, program);
+    }
+    delegate(survey.env("WORDS", words.join(" ")))
+}
+
+fn install_browser() -> Result<()> {
     install::browser()?;
     install::node()?;
     install::headless_shell();
-    install::npm_ci()?;
+    install::npm_ci()
+}
+
+/// Measures the built site in Chromium, with tests/e2e/speed.mjs and Lighthouse.
+fn measure_pages() -> Result<ExitCode> {
+    install_browser()?;
     install::npm_lighthouse()?;
     must_run(&mut node(&root().join("tests/e2e/speed.mjs"), &[]))?;
     delegate(node(&root().join("tests/lighthouse/pages.mjs"), &[]).env("TIMED", "1"))
@@ -146,5 +190,7 @@ fn measure_in_browser(areas: &[String]) -> Result<PathBuf> {
 
 /// The features of crates/tools/bench that are areas.
 fn all_areas() -> Result<Vec<String>> {
-    crate::workspace::members_of_features("bench", &["default", "peers"])
+    let mut features = crate::workspace::members_of_features("bench", &["default", "peers"])?;
+    features.retain(|it| it != "survey");
+    Ok(features)
 }
