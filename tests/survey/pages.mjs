@@ -51,7 +51,7 @@ for (const { lesson, id, exercise, text } of exercises) {
   fixed('page', `exercise: ${exercise}`, () => visit(`lessons/${lesson}/#${id}`, OPTIONS, async (page) => {
     const editor = page.locator(`#${id} .bench-code textarea`);
     await editor.fill(text);
-    return until(page, `#${id} .report strong`, /Passed/, () => editor.press('Control+Enter'));
+    return until(page, `#${id} .report strong`, /passed/, () => editor.press('Control+Enter'));
   }));
 }
 
@@ -95,7 +95,7 @@ sized('page', 'notebook: run its first cell, in 90 blocks', (size) => withNotebo
 }));
 
 sized('page', 'shuffle laboratory: 300,000 trials of 40', (size) => visit(`lab/shuffle/#n=40&trials=${300_000 * size}`, OPTIONS, (page) =>
-  until(page, '.trials-status .state', /done|clear/i, () => page.locator('.act-run').click())));
+  until(page, '.trials-status .state', /done/, () => page.locator('.act-run').click())));
 
 sized('page', 'shuffle laboratory: 10,000 decks of 40', (size) => visit('lab/shuffle/#side=table', OPTIONS, (page) =>
   until(page, '.table-result .headline', /./, () => choose(page.locator('.table-input input[type=file]'), decks(size)))));
