@@ -1,17 +1,19 @@
 //! Reads and judges a text of whole orders.
 
+mod fields;
 mod notes;
 
 use lesson::{Lang, say};
 
 use crate::guess::natural_key;
-use crate::layout::{Layout, Wrap, is_hole};
+use crate::layout::{Layout, Split, Wrap, is_hole};
 use crate::pattern::Event;
 use crate::refusal::{Refusal, Strays};
 use crate::report::{Counts, Report};
 use crate::tally::{Outcome, Sample};
 use crate::wording::{QUOTED, drawing, grouped, listed, sentence, shown};
 use crate::{FALSE_ALARM, MAX_TRIALS};
+use fields::Fields;
 
 /// The slots of the elements' hash table, which is at most a quarter full.
 const SLOTS: usize = 1 << 12;
@@ -23,6 +25,8 @@ pub(crate) struct Orders {
     elements: Vec<Vec<u8>>,
     names: Vec<String>,
     slots: Vec<u16>,
+    /// `None` if the elements have no separator.
+    fields: Option<Fields>,
     /// The number of records so far, and for each element the last that had it.
     records: u64,
     seen_in: Vec<u64>,
@@ -68,6 +72,10 @@ impl Orders {
             layout,
             names: elements.iter().map(|name| shown(name, 32)).collect(),
             slots,
+            fields: match layout.split {
+                Split::At(separator) => Some(Fields::new(separator, elements.len())),
+                Split::Letters => None,
+            },
             records: 0,
             seen_in: vec![0; elements.len()],
             order: Vec::new(),
@@ -115,16 +123,21 @@ impl Orders {
             return self.strays.skip(line, record);
         };
         let (mut doubled, mut foreign) = (Vec::new(), Vec::new());
-        self.order.clear();
         self.records += 1;
-        let has_hole = layout.elements(body, |token| match self.number_of(token) {
-            Some(number) if self.seen_in[usize::from(number)] != self.records => {
-                self.seen_in[usize::from(number)] = self.records;
-                self.order.push(number);
-            }
-            Some(_) => doubled.push(token),
-            None => foreign.push(token),
-        });
+        let fields = self.fields.as_mut();
+        let typical = fields.and_then(|it| it.read(body, &self.elements, &mut self.order));
+        let mut has_hole = false;
+        if typical.is_none() {
+            self.order.clear();
+            has_hole = layout.elements(body, |token| match self.number_of(token) {
+                Some(number) if self.seen_in[usize::from(number)] != self.records => {
+                    self.seen_in[usize::from(number)] = self.records;
+                    self.order.push(number);
+                }
+                Some(_) => doubled.push(token),
+                None => foreign.push(token),
+            });
+        }
         let (n, known) = (self.elements.len(), self.order.len());
         let is_whole = known == n && doubled.is_empty() && foreign.is_empty();
         if !is_whole {

@@ -143,8 +143,11 @@ impl Records {
             Joining::None => {}
             Joining::Quotes => self.depth ^= added.filter(|it| **it == b'"').count() as isize & 1,
             Joining::Brackets => {
-                let nesting = |byte: &u8| i32::from(*byte == b'[') - i32::from(*byte == b']');
-                self.depth += added.map(nesting).sum::<i32>() as isize;
+                // A sum that fits in a byte is vectorized best.
+                let nesting = |byte: &u8| i8::from(*byte == b'[') - i8::from(*byte == b']');
+                for part in added.as_slice().chunks(96) {
+                    self.depth += isize::from(part.iter().map(nesting).sum::<i8>());
+                }
                 if self.has_colours {
                     let openings = self.pending[start.saturating_sub(1)..].windows(2);
                     self.depth -= openings.filter(|it| *it == [ESCAPE, b'[']).count() as isize;

@@ -1,5 +1,7 @@
 //! Counts orders, in memory that does not grow with their number.
 
+use std::ops::AddAssign;
+
 use balance::generator::seed_for_chunk;
 use lesson::{Lang, Sentence};
 
@@ -21,6 +23,9 @@ pub(crate) struct Tally {
     pub positions: Vec<u64>,
     /// `follows[a * n + b]`: b came right after a.
     pub follows: Vec<u64>,
+    /// What [`Tally::flush`] has yet to add to those two tables. Small counters stay in the processor's cache.
+    recent: [Vec<u16>; 2],
+    recent_trials: u16,
     /// How often an element came anywhere before the next larger one.
     pub in_order: u64,
     pub odd: u64,
@@ -29,6 +34,8 @@ pub(crate) struct Tally {
     /// A hash of each of the first orders, and the trials that they stand for.
     pub fingerprints: Vec<u64>,
     pub fingerprinted: u64,
+    /// A random factor for each position. The hash of an order is its dot product with these.
+    factors: Vec<u64>,
     /// The position of each element in the latest order.
     places: Vec<u16>,
 }
@@ -41,26 +48,42 @@ impl Tally {
             trials: 0,
             positions: vec![0; n * n],
             follows: vec![0; n * n],
+            recent: [vec![0; n * n], vec![0; n * n]],
+            recent_trials: 0,
             in_order: 0,
             odd: 0,
             orders: orders.unwrap_or_default(),
             fingerprints: Vec::new(),
             fingerprinted: 0,
+            factors: (0..n as u64).map(|it| seed_for_chunk(it, 0)).collect(),
             places: vec![0; n],
         }
     }
 
     fn add(&mut self, order: &[u16], is_odd: bool, times: u64) {
         let n = self.n;
-        for (position, &element) in order.iter().enumerate() {
-            self.positions[usize::from(element) * n + position] += times;
-            self.places[usize::from(element)] = position as u16;
+        if times == 1 {
+            let [positions, follows] = &mut self.recent;
+            count(order, positions, follows, &mut self.places, 1);
+            self.recent_trials += 1;
+            if self.recent_trials == u16::MAX {
+                self.flush();
+            }
+        } else {
+            count(
+                order,
+                &mut self.positions,
+                &mut self.follows,
+                &mut self.places,
+                times,
+            );
         }
-        for pair in order.windows(2) {
-            self.follows[usize::from(pair[0]) * n + usize::from(pair[1])] += times;
-        }
-        let rises = self.places.windows(2).filter(|pair| pair[0] < pair[1]);
-        self.in_order += times * rises.count() as u64;
+        let places = &self.places;
+        let rises = places
+            .iter()
+            .zip(&places[1..])
+            .map(|(a, b)| u16::from(a < b));
+        self.in_order += times * u64::from(rises.sum::<u16>());
         self.odd += times * u64::from(is_odd);
         self.trials += times;
         if !self.orders.is_empty() {
@@ -69,13 +92,44 @@ impl Tally {
                 times;
         }
         if self.fingerprints.len() < MAX_FINGERPRINTS {
-            let word = |six: &[u16]| six.iter().fold(0, |word, it| word << 10 | u64::from(*it));
-            let words = order.chunks(6).map(word);
-            let hash = words.fold(0, |hash, word| seed_for_chunk(hash ^ word, 0));
-            self.fingerprints.push(hash);
+            let terms = order.iter().zip(&self.factors);
+            let terms = terms.map(|(element, factor)| factor.wrapping_mul(u64::from(*element)));
+            self.fingerprints.push(terms.fold(0, u64::wrapping_add));
             self.fingerprinted += times;
         }
     }
+
+    /// Brings `positions` and `follows` up to date.
+    fn flush(&mut self) {
+        let tables = [&mut self.positions, &mut self.follows];
+        for (table, recent) in tables.into_iter().zip(&mut self.recent) {
+            for (sum, recent) in table.iter_mut().zip(recent) {
+                *sum += u64::from(std::mem::take(recent));
+            }
+        }
+        self.recent_trials = 0;
+    }
+}
+
+/// Adds an order to the tables, and records the position of each element in `places`.
+fn count<T: AddAssign + Copy>(
+    order: &[u16],
+    positions: &mut [T],
+    follows: &mut [T],
+    places: &mut [u16],
+    times: T,
+) {
+    let n = places.len();
+    let (positions, follows) = (&mut positions[..n * n], &mut follows[..n * n]);
+    let mut place = |element: u16, position: usize| {
+        places[usize::from(element)] = position as u16;
+        positions[usize::from(element) * n + position] += times;
+    };
+    for (position, &[element, next]) in order.array_windows().enumerate() {
+        place(element, position);
+        follows[usize::from(element) * n + usize::from(next)] += times;
+    }
+    place(order[n - 1], n - 1);
 }
 
 /// The results of successive shuffles, and the moves from each to the next.
@@ -122,7 +176,8 @@ impl Sample {
     pub fn add(&mut self, order: &[u16]) {
         let is_odd = self.is_odd(order);
         if let Some(was_odd) = self.latest.replace(is_odd) {
-            let origins = order.iter().map(|it| self.orders.places[usize::from(*it)]);
+            let places = &self.orders.places[..];
+            let origins = order.iter().map(|it| places[usize::from(*it)]);
             self.scratch.clear();
             self.scratch.extend(origins);
             self.moves.add(&self.scratch, is_odd != was_odd, 1);
@@ -148,8 +203,18 @@ impl Sample {
         }
     }
 
-    /// Whether it takes an odd number of swaps to sort. Each cycle takes one less than its length.
+    /// Whether it takes an odd number of swaps to sort.
     fn is_odd(&mut self, order: &[u16]) -> bool {
+        if order.len() <= u64::BITS as usize {
+            // Each larger element that came earlier takes a swap. XOR keeps the parity of a number of bits.
+            let (mut earlier, mut inversions) = (0_u64, 0);
+            for &element in order {
+                inversions ^= earlier >> element;
+                earlier |= 1 << element;
+            }
+            return inversions.count_ones() % 2 == 1;
+        }
+        // Each cycle takes one swap less than its length.
         order.clone_into(&mut self.scratch);
         let mut is_odd = false;
         for start in 0..order.len() {
@@ -170,6 +235,8 @@ impl Sample {
     }
 
     pub(crate) fn test(&mut self, false_alarm: f64) -> Outcome {
+        self.orders.flush();
+        self.moves.flush();
         let has_sequence = !self.has_no_sequence();
         // The first of many sorted orders are no random sample.
         if !has_sequence && self.orders.fingerprinted < self.orders.trials {

@@ -2,6 +2,7 @@
 
 mod damage;
 mod formats;
+mod orders;
 mod probabilities;
 mod real;
 mod reports;
