@@ -25,6 +25,8 @@
 //!
 //! Memory does not grow with the number of trials: n x n numbers, plus n! for n up to 7.
 
+#[cfg(target_arch = "x86_64")]
+mod avx2;
 mod coin_table;
 mod counts;
 mod in_place;

@@ -5,7 +5,6 @@
 //! from the seed by SplitMix64, so this is not for secrets.
 
 use super::splitmix64;
-use std::array::from_fn;
 
 /// ChaCha8. Generates one block of 16 words at a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,17 +57,18 @@ type Word<const BLOCKS: usize> = [u32; BLOCKS];
 
 /// Computes blocks `counter`, `counter + 1`, .. in parallel: word w of block b is `[w][b]`. The blocks are independent,
 /// so every loop over them can be vectorized; compilers do that for 16 blocks, but not for 4 or 8.
-#[inline]
+#[inline(always)]
 pub(crate) fn blocks<const BLOCKS: usize>(key: &[u32; 8], counter: u64) -> [Word<BLOCKS>; 16] {
     const EXPAND_32_BYTE_K: [u32; 4] = [0x6170_7865, 0x3320_646e, 0x7962_2d32, 0x6b20_6574];
-    let number = |block| counter.wrapping_add(block as u64);
-    let start: [Word<BLOCKS>; 16] = from_fn(|word| match word {
-        0..4 => [EXPAND_32_BYTE_K[word]; BLOCKS],
-        4..12 => [key[word - 4]; BLOCKS],
-        12 => from_fn(|block| number(block) as u32),
-        13 => from_fn(|block| (number(block) >> 32) as u32),
-        _ => [0; BLOCKS],
-    });
+    let mut start = [[0; BLOCKS]; 16];
+    for (word, &value) in start.iter_mut().zip(EXPAND_32_BYTE_K.iter().chain(key)) {
+        *word = [value; BLOCKS];
+    }
+    let [.., low, high, _, _] = &mut start;
+    for block in 0..BLOCKS {
+        let number = counter.wrapping_add(block as u64);
+        (low[block], high[block]) = (number as u32, (number >> 32) as u32);
+    }
     let mut words = start;
     for _ in 0..4 {
         // A block is four rows of four words: first its columns, then its diagonals.

@@ -1,6 +1,8 @@
 //! Shuffles eight lists in place. Each step is applied to all eight in turn, so that no swap depends on the previous
 //! one.
 
+#[cfg(target_arch = "x86_64")]
+use super::avx2;
 use super::lanes::{Feed, Lanes, Words};
 use super::schedule::{MAX_STEPS, Schedule, Step};
 #[cfg(not(target_arch = "wasm32"))]
@@ -42,6 +44,9 @@ impl InPlace {
             } else {
                 blocks
             };
+            #[cfg(target_arch = "x86_64")]
+            let blocks =
+                blocks - avx2::count(self.n, &self.schedule, feed, blocks, positions, pairs);
             self.count_as_they_settle(feed, blocks, positions, pairs);
             return;
         }

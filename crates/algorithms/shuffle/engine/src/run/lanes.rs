@@ -68,6 +68,17 @@ pub(super) trait Lanes: Clone {
             self.put(lane + 1, other);
         }
     }
+
+    /// Like [`Lanes::fill`], for vector registers that hold the states of all lanes.
+    #[cfg(target_arch = "x86_64")]
+    #[inline(always)]
+    fn fill_wide(&mut self, many: &mut [Words]) {
+        let mut in_registers = self.clone();
+        for words in many {
+            *words = in_registers.next();
+        }
+        *self = in_registers;
+    }
 }
 
 /// The generator of a single lane.
@@ -206,6 +217,29 @@ impl BufferedChaCha8 {
     #[cold]
     #[inline(never)]
     fn refill(&mut self) {
+        #[cfg(target_arch = "x86_64")]
+        if !is_x86_feature_detected!("avx2") {
+            return self.compute();
+        }
+        // SAFETY: an x86-64 processor has AVX2 if it gets here, and WebAssembly that has been loaded has its vectors.
+        #[cfg_attr(
+            not(target_arch = "x86_64"),
+            expect(unused_unsafe, reason = "only AVX2 can be missing")
+        )]
+        unsafe {
+            self.compute_with_vectors();
+        }
+    }
+
+    /// The compiler vectorizes [`Self::compute`] with these instructions.
+    #[cfg_attr(target_arch = "x86_64", target_feature(enable = "avx2"))]
+    #[cfg_attr(target_arch = "wasm32", target_feature(enable = "simd128"))]
+    fn compute_with_vectors(&mut self) {
+        self.compute();
+    }
+
+    #[inline(always)]
+    fn compute(&mut self) {
         let blocks = chacha8::blocks::<BUFFERED_BLOCKS>(&self.key, self.counter);
         for (block, words) in self.words.as_chunks_mut::<16>().0.iter_mut().enumerate() {
             for (to, from) in words.iter_mut().zip(&blocks) {
@@ -263,9 +297,22 @@ impl Lanes for ChaCha8Lanes {
     #[inline(always)]
     fn fill(&mut self, many: &mut [Words]) {
         for (lane, one) in self.lanes.iter_mut().enumerate() {
-            for words in many.iter_mut() {
-                words[lane] = one.next();
+            if let Some(buffered) = one.words.get(one.used..one.used + many.len()) {
+                for (words, &word) in many.iter_mut().zip(buffered) {
+                    words[lane] = word;
+                }
+                one.used += many.len();
+            } else {
+                for words in many.iter_mut() {
+                    words[lane] = one.next();
+                }
             }
         }
+    }
+
+    #[cfg(target_arch = "x86_64")]
+    #[inline(always)]
+    fn fill_wide(&mut self, many: &mut [Words]) {
+        self.fill(many);
     }
 }

@@ -85,8 +85,17 @@ impl Schedule {
             numbers[0] = feed.rest;
             return;
         }
-        for (group, numbers) in self.groups.iter().zip(numbers) {
-            group.fill_accepted(&mut feed.lanes, std::slice::from_mut(numbers));
+        feed.lanes.fill(numbers);
+        self.drop_rejected(&mut feed.lanes, numbers);
+    }
+
+    /// `numbers` has the next numbers of each lane, one per group. Drops those that their group rejects.
+    #[inline(always)]
+    pub(crate) fn drop_rejected<L: Lanes>(&self, lanes: &mut L, numbers: &mut [Words]) {
+        for (at, group) in self.groups.iter().enumerate() {
+            if group.rejects_any(&numbers[at]) {
+                group.skip_rejected(lanes, &mut numbers[at..]);
+            }
         }
     }
 
@@ -202,28 +211,41 @@ impl Group {
     #[inline(always)]
     pub(crate) fn accepted<L: Lanes, const N: usize>(self, lanes: &mut L) -> [Words; N] {
         let mut numbers = [[0; LANES]; N];
-        self.fill_accepted(lanes, &mut numbers);
+        match &mut numbers[..] {
+            [only] => *only = lanes.next(),
+            many => lanes.fill(many),
+        }
+        if self.rejects_any(numbers.as_flattened()) {
+            self.replace_rejected(lanes, &mut numbers);
+        }
         numbers
     }
 
     #[inline(always)]
-    fn fill_accepted<L: Lanes>(self, lanes: &mut L, numbers: &mut [Words]) {
-        match &mut *numbers {
-            [only] => *only = lanes.next(),
-            many => lanes.fill(many),
+    fn rejects_any(self, numbers: &[u32]) -> bool {
+        let mut any = false;
+        for &number in numbers {
+            any |= self.rejects(number);
         }
-        let any = numbers
-            .iter()
-            .flatten()
-            .fold(false, |any, &number| any | self.rejects(number));
-        if any {
-            self.replace_rejected(lanes, numbers);
-        }
+        any
     }
 
     #[inline(always)]
     fn rejects(self, number: u32) -> bool {
         number.wrapping_mul(self.outcomes) < self.reject_below
+    }
+
+    /// Moves each lane's numbers up until its first is accepted, and refills the end from that lane's generator.
+    #[cold]
+    fn skip_rejected<L: Lanes>(self, lanes: &mut L, numbers: &mut [Words]) {
+        for lane in 0..LANES {
+            while self.rejects(numbers[0][lane]) {
+                let mut later = lanes.next_of(lane);
+                for words in numbers.iter_mut().rev() {
+                    std::mem::swap(&mut words[lane], &mut later);
+                }
+            }
+        }
     }
 
     /// Removes the rejected numbers from each lane, and refills the end from that lane's generator.

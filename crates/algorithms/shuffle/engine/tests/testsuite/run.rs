@@ -125,12 +125,13 @@ fn moving_elements_gives_what_the_tables_give() {
 }
 
 #[test]
-fn batches_of_sevens_equal_the_plain_way_wherever_a_slice_ends() {
-    for shuffle in [Shuffle::FisherYates, Shuffle::Sattolo] {
+fn batches_equal_the_plain_way_wherever_a_slice_ends() {
+    let shuffles = |n| [(n, Shuffle::FisherYates), (n, Shuffle::Sattolo)];
+    for (n, shuffle) in [7, 8, 9, 12, 33, 99].into_iter().flat_map(shuffles) {
         for generator in [Kind::Xoshiro128pp, Kind::Pcg32, Kind::ChaCha8] {
             let settings = Settings {
                 shuffle,
-                n: 7,
+                n,
                 generator,
                 seed: 11,
             };
