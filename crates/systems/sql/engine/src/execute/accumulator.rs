@@ -7,7 +7,9 @@ use std::ops::Range;
 use tiny_sort::stable::sort_by;
 
 use super::Context;
-use super::key_table::{KeyTable, first_rows};
+use super::key_table::KeyTable;
+use super::rows::first_rows;
+use super::sums::Sums;
 use crate::batch::Batch;
 use crate::column::{Column, Values};
 use crate::decimal::Decimal;
@@ -26,10 +28,13 @@ pub(crate) struct Accumulator {
     merges: bool,
     /// The pairs of a group and arguments that a DISTINCT call has seen.
     seen: Option<KeyTable>,
-    /// The values that counted.
-    counts: Vec<i64>,
+    /// The number of groups.
+    total: usize,
+    /// The values that counted. Functions other than COUNT and AVG only ask whether a group has any, so they start
+    /// counting at the first NULL.
+    counts: Option<Vec<i64>>,
     /// An exact sum, in units of the argument's scale.
-    exact: Vec<i128>,
+    exact: Sums,
     float: Vec<f64>,
     /// The least, greatest or first value.
     values: Vec<Value>,
@@ -45,8 +50,9 @@ impl Accumulator {
             call: call.clone(),
             merges: merges && !call.distinct,
             seen: call.distinct.then(KeyTable::default),
-            counts: Vec::new(),
-            exact: Vec::new(),
+            total: 0,
+            counts: matches!(call.func, AggFunc::Count | AggFunc::Avg).then(Vec::new),
+            exact: Sums::default(),
             float: Vec::new(),
             values: Vec::new(),
             rows: Vec::new(),
@@ -55,7 +61,7 @@ impl Accumulator {
     }
 
     pub(crate) fn memory(&self) -> u64 {
-        let words = self.counts.len()
+        let words = self.total
             + 2 * self.exact.len()
             + self.float.len()
             + 4 * self.values.len()
@@ -71,13 +77,13 @@ impl Accumulator {
         total: usize,
         cx: &mut Context,
     ) -> Result<()> {
-        self.counts.resize(total, 0);
+        let known = std::mem::replace(&mut self.total, total);
         let is_value = |arg: &Expr| arg.as_constant().is_some_and(|value| !value.is_null());
         if self.call.func == AggFunc::Count
             && self.seen.is_none()
             && self.call.args.iter().all(is_value)
         {
-            count(&mut self.counts, groups);
+            self.count(groups, None);
             return Ok(());
         }
         let (mut args, mut groups) = (cx.eval(self.call.exprs(), batch)?, Cow::Borrowed(groups));
@@ -90,6 +96,7 @@ impl Accumulator {
                     .map(|(row, _)| row)
                     .collect();
                 keep(&rows, &mut args, &mut groups);
+                self.counts.get_or_insert_with(|| vec![1; known]);
             }
         }
         if let Some(seen) = &mut self.seen {
@@ -99,19 +106,14 @@ impl Accumulator {
                 groups.iter().map(|&group| group.into()).collect(),
                 None,
             ));
-            let known = seen.len();
-            keep(
-                &first_rows(&seen.insert(&keys, groups.len()), known),
-                &mut args,
-                &mut groups,
-            );
+            let (_, first_rows) = seen.insert(&keys, groups.len());
+            keep(&first_rows, &mut args, &mut groups);
         }
         self.add(&args, &groups)
     }
 
     /// Adds rows that all count.
     fn add(&mut self, args: &[Column], groups: &[u32]) -> Result<()> {
-        let total = self.counts.len();
         match &self.call.func {
             AggFunc::Count => {}
             AggFunc::Sum | AggFunc::Avg => self.add_to_sums(&args[args.len() - 1], groups)?,
@@ -124,7 +126,7 @@ impl Accumulator {
                 }
             }
             AggFunc::GroupConcat { .. } => {
-                self.rows.resize(total, Vec::new());
+                self.rows.resize(self.total, Vec::new());
                 for (row, &group) in groups.iter().enumerate() {
                     self.rows[group as usize]
                         .push(args.iter().map(|column| column.get(row)).collect());
@@ -135,19 +137,29 @@ impl Accumulator {
                     .sum::<u64>();
             }
         }
-        if self.merges && matches!(self.call.func, AggFunc::Count | AggFunc::Avg) {
-            groups
-                .iter()
-                .zip(args[0].ints())
-                .for_each(|(&group, partial)| self.counts[group as usize] += partial);
-        } else {
-            count(&mut self.counts, groups);
-        }
+        let merges = self.merges && matches!(self.call.func, AggFunc::Count | AggFunc::Avg);
+        self.count(groups, merges.then(|| args[0].ints()));
         Ok(())
     }
 
+    /// Counts each row once, or as often as its partial count says.
+    fn count(&mut self, groups: &[u32], partials: Option<&[i64]>) {
+        let Some(counts) = &mut self.counts else {
+            return;
+        };
+        counts.resize(self.total, 0);
+        match (&mut counts[..], partials) {
+            (counts, Some(partials)) => groups
+                .iter()
+                .zip(partials)
+                .for_each(|(&group, partial)| counts[group as usize] += partial),
+            ([only], None) => *only += groups.len() as i64,
+            (counts, None) => groups.iter().for_each(|&group| counts[group as usize] += 1),
+        }
+    }
+
     fn add_to_sums(&mut self, column: &Column, groups: &[u32]) -> Result<()> {
-        let total = self.counts.len();
+        let total = self.total;
         if let Values::Double(values) = column.values() {
             self.float.resize(total, 0.0);
             groups
@@ -156,31 +168,23 @@ impl Accumulator {
                 .for_each(|(&group, value)| self.float[group as usize] += value);
             return Ok(());
         }
-        self.exact.resize(total, 0);
-        let sums = &mut self.exact[..];
-        match column.values() {
+        let added = match column.values() {
             // It would take 2^64 integers to overflow.
             Values::Int(values) if total == 1 => {
-                sums[0] += values.iter().map(|&value| i128::from(value)).sum::<i128>()
+                let sum: i128 = values.iter().map(|&value| i128::from(value)).sum();
+                self.exact.add(&[sum], &[0], total)
             }
-            Values::Int(values) => groups
-                .iter()
-                .zip(values)
-                .for_each(|(&group, &value)| sums[group as usize] += i128::from(value)),
-            Values::Decimal(units) => {
-                for (&group, &units) in groups.iter().zip(units) {
-                    sums[group as usize] = sums[group as usize]
-                        .checked_add(units)
-                        .ok_or_else(|| out_of_range(&self.call))?;
-                }
+            Values::Int(values) => self.exact.add(values, groups, total),
+            Values::Decimal(units) => self.exact.add(units, groups, total),
+            Values::Double(_) | Values::Text(_) | Values::Collated(..) => {
+                self.exact.add::<i128>(&[], &[], total)
             }
-            Values::Double(_) | Values::Text(_) | Values::Collated(..) => {}
-        }
-        Ok(())
+        };
+        added.ok_or_else(|| out_of_range(&self.call))
     }
 
     fn add_to_extremes(&mut self, column: &Column, groups: &[u32], better: Ordering) {
-        self.values.resize(self.counts.len(), Value::Null);
+        self.values.resize(self.total, Value::Null);
         let values = column.values();
         for (row, &group) in groups.iter().enumerate() {
             let best = &mut self.values[group as usize];
@@ -206,31 +210,38 @@ impl Accumulator {
 
     /// The results of some groups.
     pub(crate) fn finish(&mut self, groups: Range<usize>, cx: &mut Context) -> Result<Column> {
-        self.counts.resize(self.counts.len().max(groups.end), 0);
+        if self.total == 0 {
+            // There were no rows, so this is the one group of an aggregation without keys.
+            self.counts = Some(vec![0]);
+        }
+        // Empty if every group has a value.
+        let counts = self.counts.as_ref();
+        let counts = counts.map_or(&[][..], |counts| &counts[groups.clone()]);
         if self.call.func == AggFunc::Count {
-            return Ok(Column::from_ints(
-                Type::Int,
-                self.counts[groups].to_vec(),
-                None,
-            ));
+            return Ok(Column::from_ints(Type::Int, counts.to_vec(), None));
         }
         let scale = self.call.args[self.call.args.len() - 1].ty.scale();
-        if let Some(sums) = self.exact.get(groups.clone())
-            && (&self.call.func, self.call.ty) == (&AggFunc::Sum, Type::Decimal(scale))
+        let exact = (groups.end <= self.exact.len()).then(|| self.exact.get(groups.clone()));
+        if (&self.call.func, self.call.ty) == (&AggFunc::Sum, Type::Decimal(scale))
+            && let Some(sums) = exact
         {
             // Every region finishes every one of its groups, so the common case avoids a `Value` for each.
-            let counts = &self.counts[groups];
             let nulls = counts
                 .contains(&0)
                 .then(|| counts.iter().map(|&count| count == 0).collect());
-            return Ok(Column::from_decimals(scale, sums.to_vec(), nulls));
+            return Ok(Column::from_decimals(scale, sums, nulls));
         }
         let mut column = Column::new(self.call.ty);
-        for group in groups {
+        for (row, group) in groups.enumerate() {
+            let sum = || match &exact {
+                Some(sums) => Ok(Value::Decimal(Decimal::new(sums[row], scale))),
+                None if self.float[group].is_finite() => Ok(Value::Double(self.float[group])),
+                None => Err(out_of_range(&self.call)),
+            };
             column.push(&match &self.call.func {
-                _ if self.counts[group] == 0 => Value::Null,
-                AggFunc::Sum => self.sum(group)?,
-                AggFunc::Avg => self.call.average(&self.sum(group)?, self.counts[group])?,
+                _ if counts.get(row) == Some(&0) => Value::Null,
+                AggFunc::Sum => sum()?,
+                AggFunc::Avg => self.call.average(&sum()?, counts[row])?,
                 AggFunc::GroupConcat { separator, order } => {
                     let mut rows = std::mem::take(&mut self.rows[group]);
                     sort_by(&mut rows, |a, b| {
@@ -258,30 +269,12 @@ impl Accumulator {
         }
         Ok(column)
     }
-
-    fn sum(&self, group: usize) -> Result<Value> {
-        match self.float.get(group) {
-            Some(sum) if sum.is_finite() => Ok(Value::Double(*sum)),
-            Some(_) => Err(out_of_range(&self.call)),
-            None => Ok(Value::Decimal(Decimal::new(
-                self.exact[group],
-                self.call.args[self.call.args.len() - 1].ty.scale(),
-            ))),
-        }
-    }
 }
 
 fn keep(rows: &[u32], args: &mut [Column], groups: &mut Cow<[u32]>) {
     args.iter_mut()
         .for_each(|column| *column = column.gather(rows));
     *groups = rows.iter().map(|&row| groups[row as usize]).collect();
-}
-
-fn count(counts: &mut [i64], groups: &[u32]) {
-    match counts {
-        [only] => *only += groups.len() as i64,
-        _ => groups.iter().for_each(|&group| counts[group as usize] += 1),
-    }
 }
 
 fn out_of_range(call: &AggCall) -> Error {

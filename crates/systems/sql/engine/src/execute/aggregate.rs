@@ -4,7 +4,7 @@
 //! shares this code with HashAgg.
 
 use super::accumulator::Accumulator;
-use super::key_table::{KeyTable, first_rows};
+use super::key_table::KeyTable;
 use super::{Context, Operator, Pull, Stream};
 use crate::batch::{Batch, ColumnId};
 use crate::error::Result;
@@ -47,15 +47,14 @@ impl Aggregation {
 
     fn consume(&mut self, batch: &Batch, cx: &mut Context) -> Result<()> {
         let keys = cx.eval(self.keys.iter().map(|(_, expr)| expr), batch)?;
-        let numbers = self.table.insert(&keys, batch.rows);
+        let (numbers, first_rows) = self.table.insert(&keys, batch.rows);
         if self.table.len() > self.groups.rows {
             let keys = Batch::new(
                 self.keys.iter().map(|(field, _)| field.id).collect(),
                 keys,
                 batch.rows,
             );
-            self.groups
-                .append(&keys.gather(&first_rows(&numbers, self.groups.rows)));
+            self.groups.append(&keys.gather(&first_rows));
         }
         let mut memory = if self.keys.is_empty() {
             0

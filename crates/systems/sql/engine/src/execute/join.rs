@@ -4,7 +4,7 @@
 //! any number of rows, and the operator remembers where in which chain it stopped. A join without keys is one chain.
 
 use super::key_table::{KeyTable, MISSING};
-use super::{Context, Operator, Pull, Stream, ids, project};
+use super::{Context, Operator, Pull, Stream, ids, project, rows};
 use crate::batch::{Batch, ColumnId};
 use crate::column::Column;
 use crate::error::Result;
@@ -103,9 +103,19 @@ impl HashJoin {
         matches!(self.join.kind, JoinKind::Semi | JoinKind::Anti)
     }
 
+    /// The most matches that count for a probe row.
+    fn matches_max(&self) -> u32 {
+        if self.is_existence_test() {
+            1
+        } else {
+            u32::MAX
+        }
+    }
+
     fn add(&mut self, batch: &Batch, cx: &mut Context) -> Result<()> {
         let keys = self.keys(true, batch, cx)?;
-        for (row, key) in (self.rows.rows as u32..).zip(self.table.insert(&keys, batch.rows)) {
+        let (numbers, _) = self.table.insert(&keys, batch.rows);
+        for (row, key) in (self.rows.rows as u32..).zip(numbers) {
             match self.chains.get_mut(key as usize) {
                 Some(chain) => {
                     self.next[chain.last as usize] = row;
@@ -155,20 +165,18 @@ impl HashJoin {
                 .filter(|(_, null)| **null)
                 .for_each(|(cursor, _)| *cursor = MISSING);
         }
-        let most = if self.is_existence_test() {
-            1
-        } else {
-            u32::MAX
-        };
-        let mut matches = vec![0; batch.rows];
-        let unique = self.chains.len() == self.rows.rows;
-        for (cursor, matches) in cursors.iter_mut().zip(&mut matches) {
-            if let Some(probes) = self.probes.get_mut(*cursor as usize) {
+        let probes = &mut self.probes[..];
+        for &key in &cursors {
+            if let Some(probes) = probes.get_mut(key as usize) {
                 *probes += 1;
-                // If no key repeats, a key's number is its row, which saves a cache miss.
-                *matches = 1;
-                if !unique {
-                    let chain = self.chains[*cursor as usize];
+            }
+        }
+        let mut matches: Vec<u32> = cursors.iter().map(|&key| (key != MISSING).into()).collect();
+        // If no key repeats, a key's number is its row, which saves a cache miss.
+        if self.chains.len() < self.rows.rows {
+            let most = self.matches_max();
+            for (cursor, matches) in cursors.iter_mut().zip(&mut matches) {
+                if let Some(chain) = self.chains.get(*cursor as usize) {
                     (*cursor, *matches) = (chain.first, chain.len.min(most));
                 }
             }
@@ -197,16 +205,17 @@ impl HashJoin {
         if self.chains.len() == self.rows.rows
             || (self.is_existence_test() && self.join.conditions.is_empty())
         {
-            // At most one pair per row, so the loop needs no branch.
-            let (mut probe_rows, mut build_rows, mut found) =
-                (vec![0; cursors.len()], vec![0; cursors.len()], 0);
-            for (row, &cursor) in cursors.iter().enumerate() {
-                (probe_rows[found], build_rows[found]) = (row as u32, cursor);
-                found += usize::from(cursor != MISSING);
-            }
-            probe_rows.truncate(found);
-            build_rows.truncate(found);
+            // There is at most one pair per row.
             *row = cursors.len();
+            let (all, cursors) = (rows::all(cursors.len()), std::mem::take(cursors));
+            if !cursors.contains(&MISSING) {
+                return (all, cursors);
+            }
+            let probe_rows = rows::filter(all, |row| cursors[row] != MISSING);
+            let build_rows = probe_rows
+                .iter()
+                .map(|&row| cursors[row as usize])
+                .collect();
             return (probe_rows, build_rows);
         }
         let (mut probe_rows, mut build_rows) =
@@ -234,7 +243,7 @@ impl HashJoin {
     ) -> Batch {
         let mut batch = project(probe, ids);
         // In a join on a foreign key every probe row has one match, so its columns need no copy.
-        if !probe_rows.iter().copied().eq(0..probe.rows as u32) {
+        if probe_rows.len() != probe.rows || probe_rows != rows::all(probe.rows) {
             batch = batch.gather(probe_rows);
         }
         let build = project(&self.rows, ids).gather(build_rows);
@@ -307,11 +316,7 @@ impl HashJoin {
                 &rows,
             )));
         }
-        let most = if self.is_existence_test() {
-            1
-        } else {
-            u32::MAX
-        };
+        let most = self.matches_max();
         let pairs = |(chain, &probes): (&Chain, &u32)| {
             (
                 u64::from(probes) * u64::from(chain.len.min(most)),

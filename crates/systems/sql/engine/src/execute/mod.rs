@@ -10,11 +10,14 @@ mod accumulator;
 mod aggregate;
 mod apply;
 mod dense_keys;
+mod hashed_keys;
 mod join;
 mod key_table;
 mod read;
+mod rows;
 mod simple;
 mod sort;
+mod sums;
 mod task;
 mod workers;
 
