@@ -37,6 +37,18 @@ impl Evaluator<'_> {
         if let Some((Func::And, args)) = condition.as_call() {
             return self.filter_all(args, rows);
         }
+        // The planner adds this condition for the keys of a join.
+        if let Some((Func::Not, [operand])) = condition.as_call()
+            && let Some((Func::IsNull, [operand])) = operand.as_call()
+            && let Some(column) = operand
+                .as_column()
+                .and_then(|field| self.batch.column(field.id))
+        {
+            return Ok(match (rows, column.nulls()) {
+                (Rows::All(len), None) => (0..len as u32).collect(),
+                (_, nulls) => keep(rows, nulls, |_| true),
+            });
+        }
         let column = self.exact(condition, rows)?;
         let (truths, step) = (nonzero(&column), step(&column));
         let positions = keep(Rows::All(rows.len()), None, |i| {
