@@ -4,7 +4,8 @@
 //! and include parsing and planning; ours also includes the counting and the simulation behind the stage. SQLite has no
 //! hash join, so it looks customers up by their primary key. The peers run only natively.
 //!
-//! The goal is to be faster than SQLite, and to reach a third of DuckDB's speed, which the column `ratio` shows.
+//! We keep integer keys that are close together in an array, so two workloads run again with sparse keys, which need a
+//! hash table. The goal is DuckDB's speed, which the column `ratio` compares with ours.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod peers;
@@ -16,7 +17,7 @@ use crate::Report;
 const ORDERS: i64 = 1_000_000;
 const CUSTOMERS: i64 = 100_000;
 
-const WORKLOADS: [(&str, &str); 4] = [
+const WORKLOADS: [(&str, &str); 6] = [
     (
         "filter",
         "SELECT id, amount FROM orders WHERE amount >= 99900 AND status = 'paid'",
@@ -33,6 +34,15 @@ const WORKLOADS: [(&str, &str); 4] = [
         "hash join with 100,000 rows",
         "SELECT /*+ HASH_JOIN(o, c) */ c.tier, COUNT(*), SUM(o.amount) \
          FROM orders o JOIN customers c ON o.customer_id = c.id GROUP BY c.tier",
+    ),
+    (
+        "aggregate, 100,000 sparse integer keys",
+        "SELECT customer_id, SUM(amount) AS total FROM sparse_orders GROUP BY customer_id ORDER BY total DESC, customer_id LIMIT 10",
+    ),
+    (
+        "hash join with 100,000 sparse keys",
+        "SELECT /*+ HASH_JOIN(o, c) */ c.tier, COUNT(*), SUM(o.amount) \
+         FROM sparse_orders o JOIN sparse_customers c ON o.customer_id = c.id GROUP BY c.tier",
     ),
 ];
 
@@ -83,7 +93,7 @@ fn answer(database: &mut Database, query: &str) -> Vec<Vec<Value>> {
     outcome.rows().expect("a query has rows").rows.clone()
 }
 
-fn tables() -> [Table; 2] {
+fn tables() -> [Table; 4] {
     let mut rng = fastrand::Rng::with_seed(1);
     let ids = |rows| Column::from_ints(Type::Int, (0..rows).collect(), None);
     let mut below = |bound, rows| {
@@ -119,5 +129,27 @@ fn tables() -> [Table; 2] {
         definition: "id INTEGER PRIMARY KEY, tier INTEGER",
         columns: vec![ids(CUSTOMERS), below(5, CUSTOMERS)],
     };
-    [orders, customers]
+    // The same rows, with random gaps between the customers' IDs.
+    let mut id = 0;
+    let sparse = (0..CUSTOMERS).map(|_| {
+        id += rng.i64(1..20_000);
+        id
+    });
+    let sparse = Column::from_ints(Type::Int, sparse.collect(), None);
+    let buyers = orders.columns[1].ints().iter().map(|&id| id as u32);
+    let sparse_orders = Table {
+        name: "sparse_orders",
+        definition: "id INTEGER PRIMARY KEY, customer_id INTEGER, amount INTEGER",
+        columns: vec![
+            ids(ORDERS),
+            sparse.gather(&buyers.collect::<Vec<_>>()),
+            orders.columns[2].clone(),
+        ],
+    };
+    let sparse_customers = Table {
+        name: "sparse_customers",
+        definition: customers.definition,
+        columns: vec![sparse, customers.columns[1].clone()],
+    };
+    [orders, customers, sparse_orders, sparse_customers]
 }
