@@ -1,9 +1,11 @@
 //! The simulation's built-in balancing policies, which inspect the queues directly.
 
+use std::hint::select_unpredictable;
+
 use fastrand::Rng;
 
 use super::below;
-use super::queue::Queue;
+use super::queue::{Queue, SHORT};
 use super::settings::BalancingPolicy;
 
 /// The simulation's own balancer.
@@ -60,6 +62,17 @@ impl Chooser {
         queues: &mut [Queue],
         random: &mut Rng,
     ) -> usize {
+        self.choose_inline(choice, now, queues, random)
+    }
+
+    #[inline(always)]
+    pub(super) fn choose_inline(
+        &mut self,
+        choice: BalancingPolicy,
+        now: u64,
+        queues: &mut [Queue],
+        random: &mut Rng,
+    ) -> usize {
         let all = queues.len();
         self.last = match choice {
             _ if all == 1 => 0,
@@ -71,37 +84,67 @@ impl Chooser {
                 let other = other + usize::from(other >= one);
                 self.pair = [one, other];
                 let is_shorter = queues[other].len(now) < queues[one].len(now);
-                std::hint::select_unpredictable(is_shorter, other, one)
+                select_unpredictable(is_shorter, other, one)
             }
-            BalancingPolicy::Best(of) => {
-                // Floyd's algorithm for sampling without replacement: a duplicate is replaced by the newest index.
-                self.drawn.clear();
-                for newest in all - of.min(all)..all {
-                    let server = below(random, newest + 1);
-                    let is_there = self.drawn.contains(&server);
-                    self.drawn.push(if is_there { newest } else { server });
-                }
-                let drawn = self.drawn.iter().copied();
-                drawn
-                    .min_by_key(|&server| queues[server].len(now))
-                    .unwrap_or(0)
-            }
-            BalancingPolicy::Least => {
-                // A tie goes to the first after the last choice, so nothing beats the first idle one.
-                let (mut server, mut best, mut fewest) = (self.last % all, 0, usize::MAX);
-                for _ in 0..all {
-                    server = if server + 1 < all { server + 1 } else { 0 };
-                    let length = queues[server].len(now);
-                    if length < fewest {
-                        (best, fewest) = (server, length);
-                    }
-                    if fewest == 0 {
-                        break;
-                    }
-                }
-                best
-            }
+            BalancingPolicy::Best(of) => self.best_of(of, now, queues, random),
+            BalancingPolicy::Least => least_of_short(self.last, now, queues)
+                .unwrap_or_else(|| least(self.last, now, queues)),
         };
         self.last
     }
+
+    /// The shortest queue among `of` random ones.
+    #[inline(never)]
+    fn best_of(&mut self, of: usize, now: u64, queues: &mut [Queue], random: &mut Rng) -> usize {
+        let all = queues.len();
+        // Floyd's algorithm for sampling without replacement: a duplicate is replaced by the newest index.
+        self.drawn.clear();
+        for newest in all - of.min(all)..all {
+            let server = below(random, newest + 1);
+            let is_there = self.drawn.contains(&server);
+            self.drawn.push(if is_there { newest } else { server });
+        }
+        let (mut best, mut fewest) = (0, usize::MAX);
+        for &server in &self.drawn {
+            let length = queues[server].len(now);
+            (best, fewest) =
+                select_unpredictable(length < fewest, (server, length), (best, fewest));
+        }
+        best
+    }
+}
+
+/// The shortest queue. A tie goes to the first after the `last` choice, so nothing beats the first idle one.
+#[inline(never)]
+fn least(last: usize, now: u64, queues: &mut [Queue]) -> usize {
+    let all = queues.len();
+    let (mut server, mut best, mut fewest) = (last % all, 0, usize::MAX);
+    for _ in 0..all {
+        server = select_unpredictable(server + 1 < all, server + 1, 0);
+        let length = queues[server].len(now);
+        best = select_unpredictable(length < fewest, server, best);
+        fewest = fewest.min(length);
+        if fewest == 0 {
+            break;
+        }
+    }
+    best
+}
+
+/// Like [`least`], without counting any queue: it collects the idle servers as bits, failing that those with one
+/// request, and so on. `None` if there are too many servers, or the queue of the `last` choice is long.
+#[inline(never)]
+fn least_of_short(last: usize, now: u64, queues: &[Queue]) -> Option<usize> {
+    let all = queues.len();
+    if all > 32 || queues.get(last)?.holds_more_than(SHORT - 1, now) {
+        return None;
+    }
+    let with_at_most = |length| {
+        let add =
+            |bits: u64, queue: &Queue| 2 * bits + u64::from(queue.holds_more_than(length, now));
+        queues.iter().rfold(0, add) ^ ((1 << all) - 1)
+    };
+    let shortest = (0..SHORT).map(with_at_most).find(|&bits| bits != 0)?;
+    let later = shortest & (u64::MAX << 1 << last);
+    Some(select_unpredictable(later != 0, later, shortest).trailing_zeros() as usize)
 }

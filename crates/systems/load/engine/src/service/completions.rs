@@ -1,11 +1,12 @@
-//! The completion times of one worker's requests, which complete in order.
+//! The completion times of a server's requests, in ascending order.
 //!
 //! The plain version is a `VecDeque`, and a loop that pops while the front has completed. That loop
-//! runs a random number of times, so the processor often mispredicts its end. Here a window of
-//! fixed size is counted without a branch.
+//! runs a random number of times, so the processor often mispredicts its end. Most questions need no
+//! loop: a server holds at least n requests if the nth time from the end is still to come. For the
+//! exact number, a window of fixed size is counted without a branch.
 //!
 //! ```text
-//! removed     pending     padding
+//! completed   pending     padding
 //! 3  8  9  |  14  20  |  MAX MAX MAX MAX
 //!             └─── window ─────┘
 //! ```
@@ -13,68 +14,118 @@
 /// More requests than usually complete between two visits to a queue.
 const WINDOW: usize = 4;
 
-/// Removed times are freed once there are this many, so that they share the cost of the copy.
-const FREED_MIN: usize = 32;
+/// At least this many times are added between two removals of old ones, and share the cost of the copy.
+const SPARE_MIN: usize = 128;
 
-/// A queue of ascending times.
+/// A list of ascending times.
 #[derive(Clone, Debug)]
 pub(super) struct Completions {
-    /// The removed times, the pending ones, and a window of padding.
+    /// Completed times, the pending ones, and more than a window of padding.
     times: Vec<u64>,
-    removed: usize,
+    /// The times before this index are known to have completed.
+    completed: usize,
+    /// Where the padding starts.
+    end: usize,
+    /// How far [`Self::nth_last`] can always look back.
+    depth: usize,
+    /// The most times that have been pending at once.
+    peak: usize,
 }
 
 impl Completions {
-    pub(super) fn new() -> Completions {
-        Completions {
-            times: vec![u64::MAX; WINDOW],
-            removed: 0,
-        }
+    /// An empty list, for which [`Self::nth_last`] is 0 up to `depth`.
+    pub(super) fn new(depth: usize) -> Completions {
+        let mut completions = Completions {
+            times: vec![0; depth],
+            completed: depth,
+            end: depth,
+            depth,
+            peak: 0,
+        };
+        completions.times.resize(depth + WINDOW + 1, u64::MAX);
+        completions
     }
 
-    /// The times that have not been removed.
-    pub(super) fn pending(&self) -> &[u64] {
-        &self.times[self.removed..self.end()]
+    pub(super) fn peak(&self) -> usize {
+        self.peak
     }
 
-    /// The last pending time, or 0.
+    /// The `n`th time from the end, where the last one is 1. `n` is at most the depth or the peak.
     #[inline(always)]
-    pub(super) fn last(&self) -> u64 {
-        // Whether a worker is idle is random too.
-        let last = self.times[self.end().saturating_sub(1)];
-        std::hint::select_unpredictable(self.removed < self.end(), last, 0)
+    pub(super) fn nth_last(&self, n: usize) -> u64 {
+        self.times[self.end - n]
     }
 
-    /// Removes the times up to `now`, and returns how many are left.
+    /// How many times are after `now`. O(log n).
+    pub(super) fn count(&self, now: u64) -> usize {
+        let times = &self.times[..self.end];
+        times.len() - times.partition_point(|&time| time <= now)
+    }
+
+    /// Like [`Self::count`], in amortised O(1). `now` must never decrease.
     #[inline(always)]
-    pub(super) fn remove_until(&mut self, now: u64) -> usize {
+    pub(super) fn len(&mut self, now: u64) -> usize {
+        // The padding never completes.
+        let now = now.min(u64::MAX - 1);
         loop {
-            let window = &self.times[self.removed..self.removed + WINDOW];
+            let window = &self.times[self.completed..][..WINDOW];
             let completed = window.iter().filter(|&&time| time <= now).count();
-            // At the very end of time, the padding counts as completed.
-            let completed = completed.min(self.end() - self.removed);
-            self.removed += completed;
+            self.completed += completed;
             if completed < WINDOW {
-                return self.end() - self.removed;
+                return self.end - self.completed;
             }
         }
     }
 
-    /// Appends a time, which must not precede a pending one. O(1) amortised.
+    /// Whether fewer than `room` times are pending. If so, a time must be added next.
     #[inline(always)]
-    pub(super) fn push(&mut self, time: u64) {
-        if self.removed >= FREED_MIN.max(self.times.len() / 2) {
-            self.times.drain(..self.removed);
-            self.removed = 0;
+    pub(super) fn admit(&mut self, now: u64, room: usize) -> bool {
+        // The peak never exceeds the room, so the list can only be full at its peak.
+        if self.nth_last(self.peak) > now {
+            std::hint::cold_path();
+            if self.peak >= room {
+                return false;
+            }
+            self.peak += 1;
         }
-        let end = self.end();
-        self.times[end] = time;
-        self.times.push(u64::MAX);
+        true
     }
 
-    /// Where the padding starts.
-    fn end(&self) -> usize {
-        self.times.len() - WINDOW
+    /// Adds a time, which must not precede a completed one.
+    #[inline(always)]
+    pub(super) fn insert(&mut self, mut time: u64) {
+        // It takes its place among the later times, each of which moves up by one.
+        let latest = self.nth_last(1);
+        if latest > time {
+            let times = &mut self.times[..self.end];
+            let at = times.partition_point(|&other| other <= time);
+            times.copy_within(at..self.end - 1, at + 1);
+            (times[at], time) = (time, latest);
+        }
+        self.push(time);
+    }
+
+    /// Adds a time, which must not precede any other. O(1) amortised.
+    #[inline(always)]
+    pub(super) fn push(&mut self, time: u64) {
+        self.times[self.end] = time;
+        self.end += 1;
+        if self.end + WINDOW >= self.times.len() {
+            self.renew_padding();
+        }
+    }
+
+    /// Drops the times that nothing can ask for, and adds padding.
+    #[cold]
+    #[inline(never)]
+    fn renew_padding(&mut self) {
+        let kept = self.depth.max(self.peak);
+        let dropped = self.end - kept;
+        self.times.copy_within(dropped..self.end, 0);
+        self.times.truncate(kept);
+        self.times.resize(kept + kept / 2 + SPARE_MIN, u64::MAX);
+        self.completed = self.completed.saturating_sub(dropped);
+        self.end = kept;
     }
 }
 
@@ -83,22 +134,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_holds_the_times_of_a_plain_list_in_bounded_space() {
+    fn it_answers_like_a_plain_list_in_bounded_space() {
         let mut random = fastrand::Rng::with_seed(1);
-        let mut completions = Completions::new();
-        let mut plain = Vec::new();
-        for now in (0..20_000).step_by(10) {
-            plain.retain(|&time| time > now);
-            assert_eq!(completions.remove_until(now), plain.len(), "at {now}");
-            assert_eq!(completions.pending(), plain, "at {now}");
-            assert_eq!(completions.last(), plain.last().copied().unwrap_or(0));
-            for _ in 0..random.u32(..12) {
-                let time = completions.last().max(now) + random.u64(..4);
-                completions.push(time);
-                plain.push(time);
+        for (depth, room, work_max) in [(1, 999, 4), (4, 3, 9), (3, 200, 30), (40, 999, 90)] {
+            let mut completions = Completions::new(depth);
+            let (mut plain, mut peak) = (vec![0; depth], 0);
+            for now in (0..5_000).step_by(10) {
+                let pending = |plain: &[u64]| plain.iter().filter(|&&time| time > now).count();
+                assert_eq!(completions.count(now), pending(&plain), "at {now}");
+                if random.bool() {
+                    assert_eq!(completions.len(now), pending(&plain), "at {now}");
+                }
+                for _ in 0..random.u32(..12) {
+                    let ahead = pending(&plain);
+                    assert_eq!(completions.admit(now, room), ahead < room, "at {now}");
+                    if ahead < room {
+                        let free = plain[plain.len() - depth];
+                        assert_eq!(completions.nth_last(depth), free, "at {now}");
+                        let time = free.max(now) + random.u64(..work_max);
+                        completions.insert(time);
+                        plain.insert(plain.partition_point(|&other| other <= time), time);
+                        peak = peak.max(ahead + 1);
+                    }
+                    assert_eq!(completions.peak(), peak, "at {now}");
+                }
             }
+            assert!(completions.times.len() <= 2 * (peak + depth) + SPARE_MIN);
+            assert_eq!(completions.len(u64::MAX), 0);
         }
-        assert!(completions.times.len() < 10 * FREED_MIN);
-        assert_eq!(completions.remove_until(u64::MAX), 0);
     }
 }

@@ -5,7 +5,7 @@
 
 use fastrand::Rng;
 
-use super::exponential::{exponential, unit};
+use super::exponential::{Ziggurat, exponential, unit};
 
 /// A distribution of durations, in nanoseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,7 +38,7 @@ impl Distribution {
     pub fn draw(&self, random: &mut Rng) -> u64 {
         // The usual case skips the jump table, and the registers that the others must save.
         match *self {
-            Distribution::Exponential(mean) => (mean * exponential(random)) as u64,
+            Distribution::Exponential(mean) => Ziggurat::new().duration(mean, random),
             _ => self.draw_any(random),
         }
     }

@@ -34,14 +34,43 @@ pub(super) fn unit(bits: u64) -> f64 {
 /// An exponential sample with mean 1.
 #[inline]
 pub(super) fn exponential(random: &mut Rng) -> f64 {
-    let edges = &*EDGES;
-    let bits = random.u64(..);
-    let layer = (bits % LAYERS as u64) as usize;
-    let time = unit(bits) * edges[layer].0;
-    if time < edges[layer + 1].0 {
-        return time;
+    Ziggurat::new().sample(random)
+}
+
+/// The layers. A loop that holds them does not check for each draw that they have been computed.
+#[derive(Clone, Copy)]
+pub(super) struct Ziggurat(&'static [(f64, f64); LAYERS + 1]);
+
+impl Ziggurat {
+    #[inline]
+    pub(super) fn new() -> Ziggurat {
+        Ziggurat(&EDGES)
     }
-    beyond_next_layer(random, layer, time)
+
+    #[inline(always)]
+    fn sample(self, random: &mut Rng) -> f64 {
+        let bits = random.u64(..);
+        let layer = (bits % LAYERS as u64) as usize;
+        let time = unit(bits) * self.0[layer].0;
+        if time < self.0[layer + 1].0 {
+            return time;
+        }
+        beyond_next_layer(random, layer, time)
+    }
+
+    /// A sample with this mean, rounded down.
+    #[inline(always)]
+    pub(super) fn duration(self, mean: f64, random: &mut Rng) -> u64 {
+        let duration = mean * self.sample(random);
+        // On x86, a conversion to 64 bits takes four times as many instructions.
+        match duration as u32 {
+            u32::MAX => {
+                std::hint::cold_path();
+                duration as u64
+            }
+            short => u64::from(short),
+        }
+    }
 }
 
 /// Finishes a draw that the next layer does not cover, so that it may be above the curve.

@@ -29,7 +29,7 @@ impl Simulation {
     /// The most requests that have been in flight at one server.
     #[must_use]
     pub fn peak_queue(&self) -> usize {
-        self.queues.iter().map(|it| it.peak).max().unwrap_or(0)
+        self.queues.iter().map(|it| it.peak()).max().unwrap_or(0)
     }
 
     /// The calls routed to each server so far, including those that it refused.

@@ -10,7 +10,8 @@
 //! A request's completion time is known when it joins a queue: the work ahead of it is known, and slowdowns are
 //! scheduled in advance. So a response needs no event. Only failed attempts are scheduled for later, which is why a
 //! request to a service without faults is cheap. It takes so few instructions that calls between
-//! its steps would add much to them, so those steps are inlined.
+//! its steps would add much to them, so those steps are inlined. A [simple](Simulation::is_simple) service runs in
+//! batches.
 //!
 //! nginx can run in front of the servers, with its own limits and retries: [`Simulation::set_proxy`].
 //!
@@ -24,12 +25,14 @@ mod completions;
 mod distribution;
 mod exponential;
 mod guard;
+mod histogram;
 mod inspect;
 mod proxy;
 mod queue;
 mod request;
 mod retry;
 mod settings;
+mod simple;
 mod simulation;
 mod tally;
 mod watch;

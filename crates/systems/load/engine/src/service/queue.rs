@@ -1,94 +1,83 @@
 //! A server's workers and its queue. A request's start and end times are computed when it joins.
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
-
 use super::completions::Completions;
+
+/// [`Queue::holds_more_than`] takes numbers below this.
+pub(super) const SHORT: usize = 4;
 
 /// A server's queue.
 #[derive(Clone, Debug)]
 pub(super) struct Queue {
-    workers: Workers,
+    ends: Completions,
+    workers: usize,
     room: usize,
     /// Speeds other than 1, in order of time: from, to, speed.
     speeds: Vec<(u64, u64, f64)>,
     /// The total time worked, in nanoseconds.
     pub(super) busy: u64,
-    /// The most requests that it has held at once.
-    pub(super) peak: usize,
-}
-
-/// The completion times of the requests at a server.
-#[derive(Clone, Debug)]
-enum Workers {
-    /// One worker: requests complete in order, and the worker is free after the last.
-    One(Completions),
-    /// When each worker is free, and when each request completes.
-    Many(BinaryHeap<Reverse<u64>>, BinaryHeap<Reverse<u64>>),
 }
 
 impl Queue {
     pub(super) fn new(workers: usize, room: usize, speeds: Vec<(u64, u64, f64)>) -> Queue {
-        let workers = match workers {
-            1 => Workers::One(Completions::new()),
-            many => Workers::Many(vec![Reverse(0); many].into(), BinaryHeap::new()),
-        };
         Queue {
+            ends: Completions::new(workers.max(SHORT)),
             workers,
             room,
             speeds,
             busy: 0,
-            peak: 0,
         }
     }
 
     /// The number of requests queued or in service.
     #[inline(always)]
     pub(super) fn len(&mut self, now: u64) -> usize {
-        match &mut self.workers {
-            Workers::One(ends) => ends.remove_until(now),
-            Workers::Many(_, ends) => remove_until(ends, now),
-        }
+        self.ends.len(now)
     }
 
-    /// Like [`Self::len`], but does not remove completed requests.
+    /// Like [`Self::len`], but without `&mut`, and in O(log n).
     pub(super) fn count(&self, now: u64) -> usize {
-        match &self.workers {
-            Workers::One(ends) => {
-                let ends = ends.pending();
-                ends.len() - ends.partition_point(|&end| end <= now)
-            }
-            Workers::Many(_, ends) => ends.iter().filter(|end| end.0 > now).count(),
-        }
+        self.ends.count(now)
+    }
+
+    /// Whether [`Self::len`] exceeds `requests`, which must be below [`SHORT`]. That is cheaper to find than the length.
+    #[inline(always)]
+    pub(super) fn holds_more_than(&self, requests: usize, now: u64) -> bool {
+        self.ends.nth_last(requests + 1) > now
+    }
+
+    /// The most requests that it has held at once.
+    pub(super) fn peak(&self) -> usize {
+        self.ends.peak()
     }
 
     /// Enqueues a request, and returns when its work begins and ends. `None` if the queue is full. A request that would
     /// start at `too_late` or later is skipped.
     #[inline(always)]
     pub(super) fn join(&mut self, now: u64, work: u64, too_late: u64) -> Option<(u64, u64)> {
-        let ahead = self.len(now);
-        if ahead >= self.room {
+        if !self.ends.admit(now, self.room) {
             return None;
         }
-        self.peak = self.peak.max(ahead + 1);
-        let free = match &mut self.workers {
-            Workers::One(ends) => ends.last(),
-            Workers::Many(free, _) => free.pop().map_or(0, |free| free.0),
-        };
-        let start = free.max(now);
+        // The last requests to complete have one worker each, and the first of those workers to be free takes this one.
+        let start = self.ends.nth_last(self.workers).max(now);
         let end = match start >= too_late {
             true => start,
             false => self.finish(start, work),
         };
         self.busy += end - start;
-        match &mut self.workers {
-            Workers::One(ends) => ends.push(end),
-            Workers::Many(free, ends) => {
-                free.push(Reverse(end));
-                ends.push(Reverse(end));
-            }
-        }
+        self.ends.insert(end);
         Some((start, end))
+    }
+
+    /// [`Self::join`] for one worker that never slows down and skips nothing. Returns when the work begins.
+    #[inline(always)]
+    pub(super) fn join_simple(&mut self, now: u64, work: u64) -> Option<u64> {
+        if !self.ends.admit(now, self.room) {
+            return None;
+        }
+        let start = self.ends.nth_last(1).max(now);
+        self.ends.push(start + work);
+        self.busy += work;
+        Some(start)
     }
 
     /// The completion time of `work` that begins at `start`.
@@ -116,16 +105,6 @@ impl Queue {
         }
         now + left as u64
     }
-}
-
-/// Removes the times up to `now`, and returns how many are left. It is not inlined, which keeps
-/// [`Queue::len`] short.
-#[inline(never)]
-fn remove_until(ends: &mut BinaryHeap<Reverse<u64>>, now: u64) -> usize {
-    while ends.peek().is_some_and(|end| end.0 <= now) {
-        ends.pop();
-    }
-    ends.len()
 }
 
 #[cfg(test)]

@@ -54,12 +54,12 @@ pub struct Simulation {
     /// The faults during which each server refuses or drops calls.
     pub(super) outages: Vec<Vec<Fault>>,
     /// The time of the next open-loop arrival.
-    next: Option<u64>,
+    pub(super) next: Option<u64>,
     pub(super) due: BinaryHeap<Reverse<ScheduledEvent>>,
     pub(super) sequence: u64,
-    requests: u64,
+    pub(super) requests: u64,
     /// Draws inter-arrival times and work, so that they are the same for all services with one seed.
-    load: Rng,
+    pub(super) load: Rng,
     /// Draws all other randomness.
     pub(super) random: Rng,
     /// One for ordinary requests, and one for special ones.
@@ -73,7 +73,7 @@ pub struct Simulation {
     /// One for each layer, the one next to the servers first.
     pub(super) budgets: Vec<RetryBudget>,
     pub(super) tally: Tally,
-    /// Whether there are no faults, guards or custom balancer, which enables the fast path.
+    /// Whether there are no faults, guards or custom balancer, so that the built-in policy chooses among all servers.
     pub(super) is_plain: bool,
     /// The followed request, and its attempts.
     pub(super) followed: Option<(u64, Vec<Attempt>)>,
@@ -254,6 +254,7 @@ impl Simulation {
     /// Runs until `requests` more requests have arrived.
     pub fn run(&mut self, requests: u64) {
         let until = self.requests + requests;
+        self.run_if_simple(u64::MAX, requests);
         while self.requests < until {
             self.step();
         }
@@ -261,6 +262,7 @@ impl Simulation {
 
     /// Runs until the given time.
     pub fn run_until(&mut self, until: u64) {
+        self.run_if_simple(until, u64::MAX);
         while self.next_at() <= until {
             self.step();
         }

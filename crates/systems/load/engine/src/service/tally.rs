@@ -2,12 +2,11 @@
 
 use std::array::from_fn;
 
-use hdrhistogram::Histogram;
-
+use super::histogram::Histogram;
 use super::{ProxyCounts, RequestResult};
 
 /// The counts and latencies of all requests so far.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Tally {
     /// Requests that arrived.
     pub requests: u64,
@@ -44,7 +43,7 @@ pub struct Tally {
     /// The total latency of successful requests, in nanoseconds.
     pub responded: u64,
     /// A histogram of latencies in microseconds, accurate to 0.1%.
-    times: Histogram<u32>,
+    times: Histogram,
     /// The special ones among `requests`.
     special_requests: u64,
     /// The length of a time slice in nanoseconds. 0 disables `moments`.
@@ -98,42 +97,11 @@ pub struct SliceCounts {
     pub answered: u32,
 }
 
-/// The longest latency that the histogram resolves, in microseconds: 12 days.
-const LONGEST_US: u64 = 1 << 40;
-
-impl Default for Tally {
-    fn default() -> Tally {
-        Tally {
-            requests: 0,
-            calls: 0,
-            answered: 0,
-            failed: 0,
-            refused: 0,
-            limited: 0,
-            spared: 0,
-            kinds: [ClassCounts::default(); 2],
-            retries: 0,
-            retries_by_layer: [0; 5],
-            retry_calls: 0,
-            degraded: 0,
-            hung: [0; 2],
-            special_requests: 0,
-            traffic: Vec::new(),
-            proxy: ProxyCounts::default(),
-            waited: 0,
-            responded: 0,
-            times: Histogram::new_with_bounds(1, LONGEST_US, 3).expect("these bounds are in order"),
-            slice: 0,
-            moments: Vec::new(),
-        }
-    }
-}
-
 impl Tally {
     /// A latency percentile of the successful requests, in nanoseconds. Accurate to 0.1%, and to a microsecond.
     #[must_use]
     pub fn percentile(&self, percent: f64) -> u64 {
-        self.times.value_at_percentile(percent) * 1000
+        self.times.percentile(percent, self.answered) * 1000
     }
 
     /// The difference from an earlier tally of the same service. The time slices are all kept.
@@ -143,8 +111,6 @@ impl Tally {
             answered: self.kinds[at].answered - before.kinds[at].answered,
             failed: self.kinds[at].failed - before.kinds[at].failed,
         };
-        let mut times = self.times.clone();
-        (times.subtract(&before.times)).expect("what was counted once is still there");
         Tally {
             requests: self.requests - before.requests,
             calls: self.calls - before.calls,
@@ -163,7 +129,7 @@ impl Tally {
             proxy: self.proxy.since(&before.proxy),
             waited: self.waited - before.waited,
             responded: self.responded - before.responded,
-            times,
+            times: self.times.since(&before.times),
             special_requests: self.special_requests - before.special_requests,
             slice: self.slice,
             moments: self.moments.clone(),
@@ -251,10 +217,32 @@ impl Tally {
         if let Some(traffic) = ended.server.and_then(|at| self.traffic.get_mut(at)) {
             traffic.served += 1;
         }
-        self.responded += ended.at - ended.came;
-        self.times.saturating_record((ended.at - ended.came) / 1000);
+        self.record_latency(ended.at - ended.came);
         if let Some(moment) = self.moment(ended.at) {
             moment.answered += 1;
         }
+    }
+
+    #[inline(always)]
+    fn record_latency(&mut self, latency: u64) {
+        self.responded += latency;
+        self.times.record(latency / 1000);
+    }
+
+    /// Counts requests to a [simple](super::Simulation::is_simple) service. Each is one call, and those without a
+    /// latency were refused.
+    #[inline(never)]
+    pub(super) fn count_batch(&mut self, requests: u64, latencies: &[u64]) {
+        for &latency in latencies {
+            self.record_latency(latency);
+        }
+        let refused = requests - latencies.len() as u64;
+        self.requests += requests;
+        self.calls += requests;
+        self.answered += requests - refused;
+        self.kinds[0].answered += requests - refused;
+        self.refused += refused;
+        self.failed += refused;
+        self.kinds[0].failed += refused;
     }
 }
