@@ -37,6 +37,9 @@ pub use ring::Ring;
 mod routing;
 pub use routing::Routing;
 
+mod detail;
+use detail::Detail;
+
 mod effects;
 mod film;
 mod last_second;
@@ -79,6 +82,8 @@ pub struct LoadWorld {
     recent: [Vec<Routing>; 2],
     /// The results of each side's requests of the last second.
     results: [Vec<RequestResult>; 2],
+    /// How much of each side is read.
+    details: [Detail; 2],
 }
 
 /// Ignores the simulations and their latest requests, which the other fields determine.
@@ -92,7 +97,7 @@ impl PartialEq for LoadWorld {
             && (&self.tuning, &self.plans) == (&other.tuning, &other.plans)
             && (&self.sizes, self.room) == (&other.sizes, other.room)
             && (&self.stops, &self.restarts) == (&other.stops, &other.restarts)
-            && self.changes == other.changes
+            && (&self.changes, self.details) == (&other.changes, other.details)
     }
 }
 
@@ -368,6 +373,7 @@ impl World for LoadWorld {
             sides: [placeholder.clone(), placeholder],
             recent: Default::default(),
             results: Default::default(),
+            details: [Detail::Requests; 2],
         };
         world.reset();
         world

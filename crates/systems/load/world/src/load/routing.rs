@@ -3,7 +3,7 @@
 use ::load::service::{RequestResult, Simulation};
 use ::load::{MS, SECOND};
 
-use super::LoadWorld;
+use super::{Detail, LoadWorld};
 
 /// How many of its latest requests a side remembers.
 const RECENT_MAX: usize = 7;
@@ -95,6 +95,13 @@ impl LoadWorld {
         let window_start = until.saturating_sub(self.window());
         let results_start = until.saturating_sub(self.recent_ms() * MS);
         for (at, side) in self.sides.iter_mut().enumerate() {
+            if self.details[at] < Detail::Requests {
+                // Only a simple side is sure not to reach a limit, which would end the run for both.
+                if self.details[at] == Detail::Totals || !side.is_simple() {
+                    side.run_until(until);
+                }
+                continue;
+            }
             let (recent, results) = (&mut self.recent[at], &mut self.results[at]);
             side.run_until(window_start.min(results_start));
             side.collect_until(window_start, results);

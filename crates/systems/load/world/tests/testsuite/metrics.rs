@@ -1,6 +1,7 @@
 //! The metrics that a challenge can use.
 
-use test_kit::Judged;
+use lesson::{JudgedRun, World};
+use test_kit::{Judged, script};
 
 use load_world::load::LoadWorld;
 use load_world::overload::OverloadWorld;
@@ -16,6 +17,47 @@ fn load_measures_its_settings_queues_and_latencies() {
     play("speeds 2 3 1").has_rounded("weight 2 = 3; weight 4 = none; a.p50 = none; a.queue = 0");
     play("speeds 2 3 1\nweights 5 1 1").has_rounded("weight 1 = 5");
     play("queue 1\nrun 1s").has_rounded("a.failed = 367; a.success-rate = 50.2 %");
+}
+
+#[test]
+fn narrowing_a_run_to_a_metric_does_not_change_it() {
+    let measure = |lines, metric, is_narrowed| {
+        let start = LoadWorld::new(2);
+        let mut world = start.clone();
+        if is_narrowed {
+            world.narrow_to(&[metric]);
+        }
+        let log = &script::accept(&mut world, lines);
+        let run = JudgedRun {
+            start: &start,
+            world: &world,
+            log,
+        };
+        (LoadWorld::measure(metric, &run).unwrap().value, world)
+    };
+    for lines in [
+        "a p2c\nqueue 3\nrun 1s\nchange load 50%\nchange b least-conn\nrun 1s",
+        "run 1s\npause 2 1s\nrun 500ms\nrestart 100ms\nrun 1s",
+    ] {
+        for metric in [
+            "a.p99",
+            "b.queue",
+            "a.recent-p99",
+            "b.recent-failed",
+            "b.share 1",
+            "time",
+        ] {
+            let [narrowed, whole] = [true, false].map(|it| measure(lines, metric, it).0);
+            assert_eq!(narrowed, whole, "{metric} after {lines}");
+        }
+    }
+    let (_, world) = measure("run 1s", "a.p99", true);
+    assert_eq!(world.times(1).requests, 0);
+
+    // B's limit on waiting requests ends the run for A too.
+    let lines = "start 32 1ms\nb fastest\nrun 10s";
+    let [(narrowed, world), (whole, _)] = [true, false].map(|it| measure(lines, "a.requests", it));
+    assert!(narrowed == whole && world.now_ms() < 10_000);
 }
 
 #[test]
