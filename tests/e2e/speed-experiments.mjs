@@ -3,6 +3,7 @@
 import { test } from 'node:test';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { plainP99s } from './plain-queues.mjs';
 import { useRealisticSettings, visit } from './site.mjs';
 
 useRealisticSettings();
@@ -36,6 +37,19 @@ test('600 runs of the load balancer, with one worker and with two', async (t) =>
   t.diagnostic(`the first curve ${two.first.toFixed(0)} ms (target 300), all ${two.all.toFixed(0)} ms (target 3000), ` +
     `two workers against one ${(one.all / two.all).toFixed(2)} times (target 1.8), longest task ${two.longest.toFixed(0)} ms`);
 });
+
+test('the same runs with one worker, against a plain JavaScript loop', (t) =>
+  visit(LESSON, { fresh: true, init: withCores(1) }, async (page) => {
+    await ready(page);
+    const { all } = await page.evaluate(timeRuns, 1);
+    const loads = Array.from({ length: 10 }, (_, step) => 50 + 5 * step);
+    const cases = ['random', 'p2c', 'least-conn'].flatMap((policy) => loads.map((percent) => [policy, percent]));
+    const runs = Array.from({ length: 20 }, () => cases).flat();
+    const start = performance.now();
+    await page.evaluate(plainP99s, runs);
+    const plain = performance.now() - start;
+    t.diagnostic(`${all.toFixed(0)} ms against ${plain.toFixed(0)} ms: ${(plain / all).toFixed(2)} times as fast (target 2)`);
+  }));
 
 test('the download for a first experiment', (t) =>
   visit('lessons/heap/', { fresh: true }, async (page) => {
