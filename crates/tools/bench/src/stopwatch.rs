@@ -40,6 +40,8 @@ pub fn typical_seconds(contestants: &mut [Contestant]) -> Vec<f64> {
 pub fn seconds(work: &mut dyn FnMut() -> u64) -> f64 {
     let start = cpu_time::ThreadTime::now();
     std::hint::black_box(work());
+    // glibc merges freed small blocks at the next large allocation, which the next contestant would otherwise pay for.
+    drop(std::hint::black_box(Vec::<u8>::with_capacity(1 << 16)));
     start.elapsed().as_secs_f64()
 }
 
