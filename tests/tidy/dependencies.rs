@@ -124,7 +124,6 @@ const ENGINES_MAY_NEED: &[&str] = &[
     "csv",
     "fastrand",
     "flate2",
-    "hdrhistogram",
     "tiny_sort",
     "text-file",
     "jiff",

@@ -201,6 +201,10 @@ pub trait World: Clone + PartialEq + Debug + 'static {
         None
     }
 
+    /// Promises that only these metrics will be read from now on, as in an experiment. The world may then skip work, as long
+    /// as their values, its refusals and its error replies stay the same.
+    fn narrow_to(&mut self, _metrics: &[&str]) {}
+
     /// A command's verb, one of [`World::verbs`], which challenges can allow or forbid. By default, the first word of
     /// its line.
     fn verb(command: &Self::Command) -> String {

@@ -2,12 +2,17 @@
 //!
 //! The event loop is the obvious implementation: arrivals and departures in the standard library's `BinaryHeap`, and a
 //! queue per server. odem-rs makes each request an async function that waits for its server. All three use the same
-//! random number generator, balancing policy (random, or power of two choices) and histogram type.
+//! random number generator, balancing policy (random, or power of two choices) and histogram buckets.
+//!
+//! The last row is the experiment of the lesson `load-balancing`, through its runner and its world.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
+use lesson::experiment::{Design, Plan, Runner};
+use lesson::world_type;
 use load::service::{Arrivals, BalancingPolicy, Distribution, Settings, Simulation};
+use load_world::load::LoadWorld;
 
 use crate::{Contestant, Report};
 
@@ -24,7 +29,7 @@ pub fn run(report: &mut Report) {
                 ("load", Box::new(move || ours(gap, choice))),
                 (
                     "event loop on BinaryHeap",
-                    Box::new(move || event_loop(gap, choice)),
+                    Box::new(move || event_loop(gap, choice, REQUESTS)),
                 ),
                 ("odem-rs", Box::new(move || odem::run(gap, choice))),
             ];
@@ -32,6 +37,51 @@ pub fn run(report: &mut Report) {
             report.compare(&workload, REQUESTS, Some(1.2), &mut contestants);
         }
     }
+    compare_experiment(report);
+}
+
+fn compare_experiment(report: &mut Report) {
+    let fields = "run:\n  a random\n  load 80%\n  run 60s\nvary: load {50..95..5}%\n\
+        vary: a {random,p2c,least-conn}\nmeasure: a.p99\nover: 2 seeds\n";
+    let plan = Plan {
+        world: "load".to_string(),
+        seed: 2,
+        prelude: Vec::new(),
+        design: Design::parse(fields).expect("an experiment"),
+    };
+    let experiment = || {
+        let mut runner = Runner::new(world_type::<LoadWorld>(), plan.clone());
+        let p99 = |run| runner.run(run).outcomes[0].value().expect("a latency") as u64;
+        (0..plan.design.runs()).map(p99).sum()
+    };
+    // The gap between arrivals, the policy and the requests of each run.
+    let mut runs = Vec::new();
+    for percent in (50..=95).step_by(5) {
+        let gap = WORK * 100.0 / f64::from(percent) / SERVERS as f64;
+        for choice in [
+            BalancingPolicy::Random,
+            BalancingPolicy::Best(2),
+            BalancingPolicy::Least,
+        ] {
+            runs.extend([(gap, choice, (60e9 / gap) as u64); 2]);
+        }
+    }
+    let plain = || {
+        runs.iter()
+            .map(|&(gap, choice, requests)| event_loop(gap, choice, requests))
+            .sum()
+    };
+    let mut contestants: Vec<Contestant> = vec![
+        ("load", Box::new(experiment)),
+        ("event loop on BinaryHeap", Box::new(plain)),
+    ];
+    let requests = runs.iter().map(|run| run.2).sum();
+    report.compare(
+        "a request of an experiment",
+        requests,
+        Some(4.0),
+        &mut contestants,
+    );
 }
 
 fn ours(gap: f64, choice: BalancingPolicy) -> u64 {
@@ -52,6 +102,11 @@ fn choose(
     random: &mut fastrand::Rng,
     length: impl Fn(usize) -> usize,
 ) -> usize {
+    if choice == BalancingPolicy::Least {
+        return (0..SERVERS)
+            .min_by_key(|&server| length(server))
+            .unwrap_or(0);
+    }
     let one = random.usize(..SERVERS);
     if choice == BalancingPolicy::Random {
         return one;
@@ -69,7 +124,7 @@ enum Event {
     Leaves(usize),
 }
 
-fn event_loop(gap: f64, choice: BalancingPolicy) -> u64 {
+fn event_loop(gap: f64, choice: BalancingPolicy, requests: u64) -> u64 {
     let mut random = fastrand::Rng::with_seed(1);
     let (gap, work) = (
         Distribution::Exponential(gap),
@@ -80,7 +135,7 @@ fn event_loop(gap: f64, choice: BalancingPolicy) -> u64 {
     // (time, sequence number to break ties, event)
     let mut events = BinaryHeap::from([Reverse((0, 0, 0))]);
     let (mut sequence, mut ended) = (1, 0);
-    while ended < REQUESTS {
+    while ended < requests {
         let Some(Reverse((now, _, event))) = events.pop() else {
             break;
         };

@@ -24,6 +24,7 @@ pub trait DynWorld: Any {
     fn replay(&mut self, entry: &dyn DynEntry);
     /// See [`World::error_reply`].
     fn error_reply(&self, entry: &dyn DynEntry) -> Option<String>;
+    fn narrow_to(&mut self, metrics: &[&str]);
     fn progress(&self) -> Option<Sentence>;
     fn is_overdue(&self) -> bool;
     fn tag_variant(&self, first: String) -> String;
@@ -81,6 +82,10 @@ impl<W: World> DynWorld for Erased<W> {
     fn error_reply(&self, entry: &dyn DynEntry) -> Option<String> {
         let entry = entry.typed::<W>();
         self.0.error_reply(&entry.command, entry.events())
+    }
+
+    fn narrow_to(&mut self, metrics: &[&str]) {
+        self.0.narrow_to(metrics);
     }
 
     fn progress(&self) -> Option<Sentence> {

@@ -180,6 +180,7 @@ impl Runner {
         self.start.take_if(|(of, _)| *of != seed);
         let (_, start) = self.start.get_or_insert_with(|| {
             let mut world = world_type.new_world(seed);
+            world.narrow_to(&Vec::from_iter(self.measures.iter().map(|it| &*it.0)));
             for cell in &self.plan.prelude {
                 // The lesson's own errors are part of its story.
                 for command in world_type.parse_each(cell).flatten() {

@@ -487,6 +487,10 @@ impl World for LoadWorld {
         reference::reference()
     }
 
+    fn narrow_to(&mut self, metrics: &[&str]) {
+        LoadWorld::narrow_to(self, metrics);
+    }
+
     fn measure(metric: &str, run: &JudgedRun<'_, LoadWorld>) -> Option<Measurement> {
         metrics::measure(metric, run.world)
     }
