@@ -6,14 +6,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path};
-use std::sync::Mutex;
-use std::{fs, io, thread};
+use std::{fs, io};
 
 use web::prerender::{BY_USE_WORKER, CATALOG, Catalog, ROBOTS, Swatches, offline};
 
-use crate::Site;
 use crate::assets::Content;
 use crate::render::SERVICE_WORKER;
+use crate::{Site, parallel};
 
 /// The list of the files that a build wrote, one per line.
 const FILE_LIST: &str = ".lockstep-build";
@@ -108,25 +107,12 @@ impl Site {
 
     /// Renders these files, on one thread per CPU.
     fn render_all(&self, paths: BTreeSet<&str>) -> io::Result<BTreeMap<String, Content>> {
-        let queue = Mutex::new(paths);
-        let next = || queue.lock().ok()?.pop_first();
-        let render = || {
-            let mut files = Vec::new();
-            while let Some(path) = next() {
-                let content = self.content(path, Swatches::All)?;
-                files.extend(content.map(|content| (path.to_owned(), content)));
-            }
-            io::Result::Ok(files)
-        };
-        let threads = thread::available_parallelism().map_or(1, usize::from);
+        let paths = Vec::from_iter(paths);
+        let contents = parallel::map(&paths, |path| self.content(path, Swatches::All));
         let mut files = BTreeMap::new();
-        thread::scope(|scope| {
-            let threads: Vec<_> = (0..threads).map(|_| scope.spawn(render)).collect();
-            threads.into_iter().try_for_each(|thread| {
-                files.extend(thread.join().expect("rendering catches its panics")?);
-                io::Result::Ok(())
-            })
-        })?;
+        for (path, content) in paths.into_iter().zip(contents) {
+            files.extend(content?.map(|content| (path.to_owned(), content)));
+        }
         Ok(files)
     }
 }

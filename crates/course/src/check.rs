@@ -2,6 +2,8 @@
 
 use lesson::{CheckReport, Diagnostic, Lesson};
 
+use crate::parallel;
+
 /// Plays the lessons, and returns every check that fails.
 pub fn check<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> Vec<Diagnostic> {
     report(lessons).errors
@@ -9,10 +11,7 @@ pub fn check<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> Vec<Diagnosti
 
 /// Like [`check`], and also tells whether [`record`](crate::record::record) would fix an error.
 pub fn report<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> CheckReport {
-    lessons
-        .into_iter()
-        .map(labs::worlds::check_report)
-        .collect()
+    Checker::default().report(lessons)
 }
 
 /// Remembers the latest results, so that after an edit only the edited lesson is played again.
@@ -29,14 +28,14 @@ impl Checker {
 
     /// The same as [`report`].
     pub fn report<'a>(&mut self, lessons: impl IntoIterator<Item = &'a Lesson>) -> CheckReport {
-        let mut before = std::mem::take(&mut self.checked);
-        for lesson in lessons {
-            let known = before.iter().position(|(known, _)| known == lesson);
-            self.checked.push(match known {
-                Some(at) => before.swap_remove(at),
-                None => (lesson.clone(), report([lesson])),
-            });
-        }
+        let lessons = Vec::from_iter(lessons);
+        self.checked = parallel::map(&lessons, |&lesson| {
+            let report = match self.checked.iter().find(|(known, _)| known == lesson) {
+                Some((_, report)) => report.clone(),
+                None => labs::worlds::check_report(lesson),
+            };
+            (lesson.clone(), report)
+        });
         self.checked.iter().map(|(_, it)| it.clone()).collect()
     }
 }

@@ -14,14 +14,15 @@
 //! the page. An export names its course, and one from another course is not graded. `cargo test -p course grade::` compares
 //! the grader with the page on a sample of lessons, and `cargo xtask test fuzz` on all.
 
+use std::io;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-use std::{io, thread};
 
 use lesson::{Block, Book, Challenge, Lesson, SavedWork, mark_of, playground_id};
+
+use crate::parallel;
 
 mod files;
 pub use files::MAX_FILE_BYTES;
@@ -116,7 +117,7 @@ impl<'a> Grader<'a> {
 
     fn grade(&self, folder: &Path, skip: Option<&Path>) -> io::Result<Gradebook> {
         let submissions = files::find(folder, skip)?;
-        let rows = map_in_parallel(&submissions, |submission| self.row(submission));
+        let rows = parallel::map(&submissions, |submission| self.row(submission));
         let (rows, students): (Vec<Row>, Vec<Student>) = rows.into_iter().unzip();
         let mut report = Report {
             columns: self.columns(),
@@ -298,23 +299,4 @@ fn foreign_note(foreign: &[SavedWork], has_own: bool) -> Option<String> {
         true => format!("ignored work on lessons that this course lacks: {lessons}"),
         false => format!("from another course: this one lacks the lesson {lessons}"),
     })
-}
-
-/// Maps items on every processor, and keeps their order.
-fn map_in_parallel<T: Sync, R: Send>(items: &[T], map: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    let next = AtomicUsize::new(0);
-    let work = || {
-        let indices = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        let results = indices.map_while(|at| Some((at, map(items.get(at)?))));
-        results.collect::<Vec<_>>()
-    };
-    let threads = thread::available_parallelism().map_or(1, usize::from);
-    let mut results: Vec<(usize, R)> = thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
-        let done = workers.into_iter().map(|it| it.join());
-        done.flat_map(|it| it.expect("what can panic runs under a guard"))
-            .collect()
-    });
-    results.sort_by_key(|(at, _)| *at);
-    results.into_iter().map(|(_, result)| result).collect()
 }

@@ -43,6 +43,8 @@ pub mod check;
 pub mod grade;
 pub mod record;
 
+mod parallel;
+
 #[cfg(feature = "site")]
 mod assets;
 #[cfg(feature = "site")]

@@ -170,11 +170,11 @@ impl Course {
         &self,
         lessons: impl IntoIterator<Item = &'a Lesson>,
     ) -> Vec<Diagnostic> {
-        let check = |lesson: &Lesson| {
+        let found = crate::parallel::map(&Vec::from_iter(lessons), |lesson| {
             let source = self.sources.get(&lesson.file)?;
             Some(web::stages::check_staging(lesson, source))
-        };
-        lessons.into_iter().filter_map(check).flatten().collect()
+        });
+        found.into_iter().flatten().flatten().collect()
     }
 
     /// Its lessons, table of contents and glossary.

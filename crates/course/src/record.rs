@@ -5,6 +5,12 @@ use lesson::{Diagnostic, Lesson};
 use std::fs;
 use std::path::Path;
 
+/// Does [`record`] for several lessons at once. The results are in their order.
+#[must_use]
+pub fn record_all(folder: &Path, lessons: &[&Lesson]) -> Vec<Result<bool, Vec<Diagnostic>>> {
+    crate::parallel::map(lessons, |lesson| record(folder, lesson))
+}
+
 /// Updates the file that `lesson` was parsed from, whose name is relative to `folder`. Returns whether it changed.
 ///
 /// # Errors

@@ -19,9 +19,11 @@ pub(crate) fn run(args: Args) -> Result<ExitCode> {
     let folder = args.folder.find()?;
     let course = folder.load()?;
     let mut errors = Vec::new();
-    for lesson in folder::select(&course, &args.lessons)? {
+    let lessons = folder::select(&course, &args.lessons)?;
+    let results = course::record::record_all(folder.path(), &lessons);
+    for (lesson, result) in lessons.iter().zip(results) {
         let file = folder.join(&lesson.file);
-        match course::record::record(folder.path(), lesson) {
+        match result {
             Ok(true) => say(format_args!("{}: recorded", file.display())),
             Ok(false) => say(format_args!("{}: nothing changed", file.display())),
             Err(found) => errors.extend(found),

@@ -11,7 +11,7 @@ use lesson::{CheckReport, Diagnostic, Experiment, Lesson, Metric, MetricKind, Wo
 use crate::worlds;
 
 /// The stack of a thread. An interpreter in a world recurses as deeply as on the main thread.
-const STACK_BYTES: usize = 16 << 20;
+pub const STACK_BYTES: usize = 16 << 20;
 
 /// The number of threads that run at once on this machine.
 #[must_use]
