@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use super::detector::SyncPoint;
 use super::lanes::Lanes;
-use super::{ExecResult, Fault, Machine, State, Wait};
+use super::memory::CELL_BYTES;
+use super::{ExecResult, Fault, Machine, State, Wait, operands};
 use crate::digest::random;
 use crate::library::third_party::CLOCK_OFFSET;
 use crate::{Cause, Ending, ProcessOptions, Program, Request, Stop, Value};
@@ -47,8 +48,8 @@ pub(super) struct Host {
     is_probing: bool,
     /// The goroutines that the host started and that wait for the packages' initialisation. `None` after that.
     early: Option<Vec<usize>>,
-    /// The goroutine of each task that waits for an answer.
-    calls: BTreeMap<u64, usize>,
+    /// The tasks that wait for an answer, in order, each with its goroutine.
+    calls: Vec<(u64, usize)>,
     pub locks: BTreeMap<usize, locks::Lock>,
     holds: Vec<holds::Hold>,
     /// The state of the scheduler's random numbers.
@@ -71,7 +72,7 @@ pub(super) struct Host {
     tracks_callers: bool,
     pub stamps: stamps::Stamps,
     pub outbox: VecDeque<Stop>,
-    /// The name of every variable in the effects of steps, which nobody reads.
+    /// The empty string: most answers, and the name of every variable in the effects of steps, which nobody reads.
     pub blank: Rc<str>,
     last_printed: Rc<[u8]>,
     /// The ending, if the last fault turns out to be one.
@@ -112,6 +113,12 @@ struct Task {
     /// While writes are tracked: who last sent to it, and what it is to reply.
     sender: writes::Site,
     reply: Option<writes::Reply>,
+}
+
+impl Host {
+    fn place_of_call(&self, task: u64) -> Option<usize> {
+        self.calls.binary_search_by_key(&task, |it| it.0).ok()
+    }
 }
 
 impl<'p> Machine<'p> {
@@ -296,8 +303,8 @@ impl<'p> Machine<'p> {
         let request = Request {
             task: self.seen_host().tasks[me].id,
             kind: arguments[0].int(),
-            numbers: [1, 2, 3].map(|at| arguments[at].int()),
-            texts: [4, 5].map(|at| arguments[at].shared_bytes()),
+            numbers: [arguments[1].int(), arguments[2].int(), arguments[3].int()],
+            texts: [arguments[4].shared_bytes(), arguments[5].shared_bytes()],
             line: self.user_line(me),
             blocks,
             callers: match self.seen_host().tracks_callers {
@@ -306,11 +313,13 @@ impl<'p> Machine<'p> {
             },
         };
         let stack = &mut self.state.goroutines[me].stack;
-        stack.truncate(stack.len() - 6);
+        (0..6).for_each(|_| operands::pop(stack));
         self.meet_host(me, true);
         self.state.run.has_progressed = true;
         if blocks {
-            self.host().calls.insert(request.task, me);
+            let calls = &mut self.host().calls;
+            let at = calls.partition_point(|it| it.0 < request.task);
+            calls.insert(at, (request.task, me));
             self.set_wait(me, Wait::Host);
         }
         self.host().outbox.push_back(Stop::Request(request));
@@ -318,15 +327,21 @@ impl<'p> Machine<'p> {
 
     /// The goroutine of a task that is in `host.Call`.
     pub(super) fn waiting_for_host(&self, task: u64) -> Option<usize> {
-        self.seen_host().calls.get(&task).copied()
+        let host = self.seen_host();
+        Some(host.calls[host.place_of_call(task)?].1)
     }
 
     pub(crate) fn answer(&mut self, task: u64, number: i64, data: &[u8]) {
-        let Some(me) = self.host().calls.remove(&task) else {
+        let Some(at) = self.host().place_of_call(task) else {
             return;
         };
+        let (_, me) = self.host().calls.remove(at);
         self.push(me, Value::Int(number));
-        match self.string(&[data]) {
+        let text = match data {
+            [] => (self.reserve(CELL_BYTES)).map(|()| Value::Text(self.host().blank.clone())),
+            _ => self.string(&[data]),
+        };
+        match text {
             Ok(text) => self.push(me, text),
             Err(fault) => drop(self.raise(me, 0, fault)),
         }

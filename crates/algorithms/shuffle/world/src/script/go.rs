@@ -299,10 +299,12 @@ impl GoShuffle {
                 sorted
             }
         });
-        let order: Vec<u8> = list
-            .iter()
-            .filter_map(|key| Some(elements.binary_search(key).ok()? as u8))
-            .collect();
+        let mut order = Vec::with_capacity(n);
+        for key in &list {
+            if let Some(place) = key.place_in(elements) {
+                order.push(place as u8);
+            }
+        }
         if list.len() != n || !super::program::is_permutation(&order, n) {
             let [list, elements] =
                 [&list, &*elements].map(|keys| keys.iter().map(Key::to_string).collect::<Vec<_>>());

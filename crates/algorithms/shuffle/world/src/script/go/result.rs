@@ -204,6 +204,16 @@ impl Key {
             _ => Key::Text("nil".to_owned()),
         }
     }
+
+    /// Its place among different keys in ascending order. Each of our own elements is its place.
+    pub(super) fn place_in(&self, sorted: &[Key]) -> Option<usize> {
+        match *self {
+            Key::Number(number) if sorted.get(number as usize) == Some(self) => {
+                Some(number as usize)
+            }
+            _ => sorted.binary_search(self).ok(),
+        }
+    }
 }
 
 impl fmt::Display for Key {
