@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use crate::Value;
 use crate::debug::DebugInfo;
+use crate::machine::Shortcut;
 use crate::types::{Numeric, Type};
 
 /// The first heap address. Lower addresses belong to named variables.
@@ -20,6 +21,8 @@ pub(crate) struct Code {
     pub slots: usize,
     /// The instructions, each with its line. Library code has line 0, and counts as the line that called it.
     pub instructions: Vec<(Instruction, u32)>,
+    /// One for each instruction, once the program is complete.
+    pub shortcuts: Vec<Shortcut>,
     /// Where a panic continues: at the deferred calls, which are followed by the return.
     pub epilogue: usize,
     /// Whether this is a library function or a generated wrapper, rather than user code.

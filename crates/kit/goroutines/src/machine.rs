@@ -36,6 +36,7 @@ mod race;
 mod reflect;
 mod schedule;
 mod services;
+mod shortcut;
 mod stack;
 mod sync;
 mod trailing;
@@ -53,6 +54,7 @@ pub(crate) use memory::CELLS_MAX;
 pub use outcome::Outcome;
 pub(crate) use race::RACES_MAX;
 pub use race::Race;
+pub(crate) use shortcut::Shortcut;
 pub use view::{GoroutineView, Leak, Snapshot, Status};
 
 /// The program with all its goroutines, between two steps.

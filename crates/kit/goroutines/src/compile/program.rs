@@ -7,6 +7,7 @@ use super::{Compiler, Context, Entity, Hook, Location, Program, START};
 use crate::code::{Code, Instruction, Storage};
 use crate::error::CompileResult;
 use crate::library::third_party::is_id_library;
+use crate::machine::Shortcut;
 use crate::module::Lines;
 use crate::syntax::Declaration;
 use crate::types::{Kind, Signature, Type};
@@ -58,7 +59,10 @@ impl<'a> Compiler<'a> {
             mark(self);
         }
         self.debug(Hook::Program);
-        let output = std::mem::take(&mut self.output);
+        let mut output = std::mem::take(&mut self.output);
+        for code in &mut output.functions {
+            code.shortcuts = Shortcut::all_of(&code.instructions);
+        }
         let mut program = Program {
             functions: output.functions,
             types: self.types.clone(),

@@ -81,7 +81,7 @@ fn owns_nothing(value: &Value) -> bool {
 
 /// Makes a place own nothing.
 #[inline(always)]
-fn clear(place: &mut Value) {
+pub(super) fn clear(place: &mut Value) {
     if !owns_nothing(place) {
         *place = Value::Empty;
     }
@@ -89,7 +89,7 @@ fn clear(place: &mut Value) {
 
 /// Writes to a place that owns nothing.
 #[inline(always)]
-fn overwrite(place: &mut Value, value: Value) {
+pub(super) fn overwrite(place: &mut Value, value: Value) {
     std::mem::forget(std::mem::replace(place, value));
 }
 
@@ -97,10 +97,18 @@ fn overwrite(place: &mut Value, value: Value) {
 #[inline(always)]
 pub(super) fn assign(place: &mut Value, value: &Value) {
     clear(place);
+    // The hint keeps integers out of the jump table.
+    if let Value::Int(number) = *value {
+        return overwrite(place, Value::Int(number));
+    }
+    std::hint::cold_path();
     match *value {
-        Value::Int(number) => overwrite(place, Value::Int(number)),
         Value::Bool(truth) => overwrite(place, Value::Bool(truth)),
         Value::Address(address) => overwrite(place, Value::Address(address)),
+        Value::Text(ref text) => overwrite(place, Value::Text(text.clone())),
+        Value::Function(number, ref captured) => {
+            overwrite(place, Value::Function(number, captured.clone()));
+        }
         // A slice that is copied whole takes a detour through the call stack.
         Value::Slice(Slice {
             address,
@@ -130,7 +138,7 @@ pub(super) fn transfer(place: &mut Value, value: &mut Value) {
 
 /// `Vec::push` builds its value in memory before it checks for room, and then moves it.
 #[inline(always)]
-fn push_with(stack: &mut Vec<Value>, make: impl FnOnce() -> Value) {
+pub(super) fn push_with(stack: &mut Vec<Value>, make: impl FnOnce() -> Value) {
     #[cold]
     #[inline(never)]
     fn push_to_full(stack: &mut Vec<Value>, value: Value) {

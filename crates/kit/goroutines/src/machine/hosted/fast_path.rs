@@ -14,7 +14,7 @@ use crate::code::{Instruction, Operator};
 use crate::machine::access::Access;
 use crate::machine::memory::{BYTES, CELL_BYTES, Memory};
 use crate::machine::operands::{assign, pop, transfer, try_execute};
-use crate::machine::{Frame, Goroutine, Machine};
+use crate::machine::{Frame, Goroutine, Machine, Shortcut};
 use crate::{CALL_DEPTH_MAX, Program, Value};
 
 /// Quiet code relies on not being preempted, and gives way only after this many instructions.
@@ -59,11 +59,14 @@ struct FastPath<'m> {
     bytes: &'m mut usize,
     collection_due: usize,
     has_progressed: &'m mut bool,
+    /// Whether it stops after one instruction.
+    only_one: bool,
 }
 
 /// The place in the innermost call.
 struct Cursor<'m> {
     code: &'m [(Instruction, u32)],
+    shortcuts: &'m [Shortcut],
     at: usize,
     base: usize,
     origin: u32,
@@ -86,23 +89,24 @@ impl Cursor<'_> {
 
 impl Machine<'_> {
     pub(super) fn run_fast_path(&mut self, me: usize) -> Halt {
-        self.run_instructions::<false>(me)
-            .expect("only a halt ends it")
+        FastPath::run(self, me, false).expect("only a halt ends it")
     }
 
     /// Returns `None` if the instruction has been executed, and the goroutine may go on.
     pub(super) fn run_one_instruction(&mut self, me: usize) -> Option<Halt> {
-        self.run_instructions::<true>(me)
+        FastPath::run(self, me, true)
     }
+}
 
-    #[inline(always)]
-    fn run_instructions<const ONLY_ONE: bool>(&mut self, me: usize) -> Option<Halt> {
-        let run = &mut self.state.run.0;
+impl FastPath<'_> {
+    #[inline(never)]
+    fn run(machine: &mut Machine<'_>, me: usize, only_one: bool) -> Option<Halt> {
+        let run = &mut machine.state.run.0;
         let host = &mut **run.host.as_mut().expect("it is a process");
-        let Goroutine { frames, stack, .. } = &mut self.state.goroutines[me];
+        let Goroutine { frames, stack, .. } = &mut machine.state.goroutines[me];
         let mut path = FastPath {
-            program: self.program,
-            memory: &mut self.state.memory,
+            program: machine.program,
+            memory: &mut machine.state.memory,
             fuel: host.tasks[me].pace.fuel,
             host,
             me,
@@ -111,21 +115,20 @@ impl Machine<'_> {
             bytes: &mut run.bytes,
             collection_due: run.collector.map_or(0, |collector| collector.due),
             has_progressed: &mut run.has_progressed,
+            only_one,
         };
         loop {
-            let halt = path.run_frame::<ONLY_ONE>(frames).break_value();
-            if halt.is_some() || ONLY_ONE {
+            let halt = path.run_frame(frames).break_value();
+            if halt.is_some() || only_one {
                 run.instructions = path.count;
                 return halt;
             }
         }
     }
-}
 
-impl FastPath<'_> {
     /// Runs the innermost call, and then enters the next or leaves this one.
     #[inline(always)]
-    fn run_frame<const ONLY_ONE: bool>(&mut self, frames: &mut Vec<Frame>) -> ControlFlow<Halt> {
+    fn run_frame(&mut self, frames: &mut Vec<Frame>) -> ControlFlow<Halt> {
         if let Some(writes) = &mut self.host.writes {
             writes.callers = site(self.program, &frames[..frames.len() - 1]);
         }
@@ -133,6 +136,11 @@ impl FastPath<'_> {
         let function = &self.program.functions[frame.function];
         let mut cursor = Cursor {
             code: &function.instructions,
+            shortcuts: if self.only_one {
+                &[]
+            } else {
+                &function.shortcuts
+            },
             at: frame.at,
             base: frame.base,
             origin: frame.origin,
@@ -148,10 +156,17 @@ impl FastPath<'_> {
             return Break(Halt::Quantum);
         }
         let exit = loop {
+            while let Some(shortcut) = cursor.shortcuts.get(cursor.at)
+                && shortcut.length > 0
+                && let Some(next) = shortcut.take(cursor.code, cursor.at, self.stack, cursor.base)
+            {
+                cursor.at = next;
+                self.count += usize::from(shortcut.length);
+            }
             if let Break(exit) = self.step(&mut cursor, frame) {
                 break exit;
             }
-            if ONLY_ONE {
+            if self.only_one {
                 frame.at = cursor.at;
                 return Continue(());
             }

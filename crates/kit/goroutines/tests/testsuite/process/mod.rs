@@ -4,6 +4,7 @@ mod busy;
 mod hosting;
 mod races;
 mod seeds;
+mod shortcuts;
 
 use goroutines::{Ending, Module, Process, ProcessOptions, Program, Race, SourceFile, Stop};
 
