@@ -85,7 +85,8 @@ fn split_program(
     for (name, contents) in &layout.files {
         let contents: Vec<&[u8]> = contents.iter().map(|it| &modules[it][..]).collect();
         let whole = merge_modules(&contents, slots)?;
-        fs::write(files.join(name).with_extension("wasm"), whole)?;
+        fs::write(files.join(name).with_extension("wasm"), whole.wasm)?;
+        fs::write(files.join(name).with_extension("names"), whole.names)?;
     }
     Ok(layout.needs)
 }

@@ -8,6 +8,7 @@ use wasm_encoder::{CodeSection, ElementSection, FunctionSection};
 use wasm_encoder::{EntityType, ImportSection, Module};
 use wasmparser::{Element, ElementItems, ElementKind, ElementSectionReader};
 use wasmparser::{FunctionBody, ImportSectionReader, Operator, Parser, Payload, TypeRef};
+use wasmparser::{KnownCustom, Name, NameSectionReader};
 
 use crate::data::{self, Segment};
 use crate::layout::Slots;
@@ -17,11 +18,18 @@ use crate::types::{self, UsedTypes};
 /// How many indices LEB128 encodes in one byte.
 const ONE_BYTE_INDICES: usize = 128;
 
+/// A file of the program.
+pub(crate) struct Merged {
+    pub wasm: Vec<u8>,
+    /// A line for each function, with its index, its bytes and its name. The file has no names, so a profile needs these.
+    pub names: String,
+}
+
 /// Merges several modules of one program into one.
 ///
 /// A module calls into another through stubs that only do an indirect call. Merging removes the stubs: functions in the
 /// same file are called directly, and the others are imported by table slot.
-pub(crate) fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
+pub(crate) fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Merged> {
     let modules: Vec<InputModule> = modules
         .iter()
         .map(|module| InputModule::read(module))
@@ -64,8 +72,11 @@ pub(crate) fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
         positions.push(indices);
     }
     let parameters = types::parameter_counts(modules[0].types)?;
+    let mut names = String::new();
     for &(module, index) in &numbers.order {
         let function = &modules[module].functions[index];
+        let (number, bytes) = (numbers.functions[module][index], function.body.as_bytes());
+        names += &format!("{number} {} {}\n", bytes.len(), function.name);
         functions.function(types.index(function.type_index));
         let locals = Locals::of(&function.body, parameters[function.type_index as usize])?;
         code.function(&positions[module].function(&function.body, &locals)?);
@@ -81,7 +92,7 @@ pub(crate) fn merge_modules(modules: &[&[u8]], slots: &str) -> Result<Vec<u8>> {
         .section(&data::section(data.collect()));
     let whole = whole.finish();
     wasmparser::validate(&whole).context("the parts of the program do not fit together")?;
-    Ok(whole)
+    Ok(Merged { wasm: whole, names })
 }
 
 /// A parsed input module.
@@ -97,6 +108,7 @@ pub(crate) struct InputModule<'a> {
 }
 
 struct Function<'a> {
+    name: &'a str,
     type_index: u32,
     body: FunctionBody<'a>,
     /// The slot that it calls, if it is a stub.
@@ -135,6 +147,7 @@ impl<'a> InputModule<'a> {
                     piece.elements = Some(section);
                 }
                 Payload::CodeSectionEntry(body) => piece.functions.push(Function {
+                    name: "",
                     type_index: types[piece.functions.len()],
                     slot: called_slot(&body)?,
                     body,
@@ -150,11 +163,28 @@ impl<'a> InputModule<'a> {
                         "a part of a program exports something"
                     );
                 }
-                // Custom sections, and sections derived from those above.
+                Payload::CustomSection(section) => {
+                    if let KnownCustom::Name(names) = section.as_known() {
+                        piece.name_functions(names)?;
+                    }
+                }
+                // Sections derived from those above.
                 _ => {}
             }
         }
         Ok(piece)
+    }
+
+    fn name_functions(&mut self, section: NameSectionReader<'a>) -> Result<()> {
+        for names in section {
+            if let Name::Function(names) = names? {
+                for named in names {
+                    let named = named?;
+                    self.functions[named.index as usize].name = named.name;
+                }
+            }
+        }
+        Ok(())
     }
 
     fn fill(&mut self, element: Element<'_>) -> Result<()> {
@@ -420,7 +450,7 @@ mod tests {
         // The second module calls slot 5, which the first fills, and slot 9, which neither fills.
         let first = module(&[calls(0)], 5, 1);
         let second = module(&[calls(1), calls_slot(5), calls(3), calls_slot(9)], 6, 1);
-        let whole = merge_modules(&[&first, &second], "slots").unwrap();
+        let whole = merge_modules(&[&first, &second], "slots").unwrap().wasm;
         let piece = InputModule::read(&whole).unwrap();
         assert_eq!(piece.functions.len(), 3, "none only passes a call on");
         let called = |at: usize| {
@@ -454,6 +484,9 @@ mod tests {
     #[test]
     fn functions_are_sorted_by_their_code_and_keep_their_slots() {
         let whole = merge_modules(&[&module(&[calls(1), calls(0)], 5, 2)], "slots").unwrap();
-        assert_eq!(InputModule::read(&whole).unwrap().fills, [(5, 1), (6, 0)]);
+        assert_eq!(
+            InputModule::read(&whole.wasm).unwrap().fills,
+            [(5, 1), (6, 0)]
+        );
     }
 }
