@@ -7,7 +7,7 @@ import { fixed, secondsOf, sized } from './rows.mjs';
 
 useRealisticSettings();
 
-const OPTIONS = { width: 1366, height: 657, patience: 180_000 };
+const OPTIONS = { width: 1366, height: 657, patience: 12_000 };
 
 // Gives the seconds from `act` until an element matches. Both times are the page's own, without Playwright's polling.
 async function until(page, selector, pattern, act) {
@@ -31,8 +31,9 @@ const press = (page, name) => page.getByRole('button', { name, exact: true }).fi
 const choose = (input, text) => input.setInputFiles({ name: 'input.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
 
 const runExperiment = (path, id) => visit(path, OPTIONS, async (page) => {
-  await page.locator(`#${id}`).scrollIntoViewIfNeeded();
-  await page.locator(`#${id} .experiment-chart > svg:only-child`).waitFor({ state: 'attached' });
+  // A lesson's recorded chart gives way to the live one.
+  const ready = path.startsWith('lessons/') ? '.experiment-chart > svg:only-child' : '.experiment-run';
+  await page.locator(`#${id} ${ready}`).waitFor({ state: 'attached' });
   return until(page, `#${id} .experiment-run [aria-disabled]`, /done/, () => page.locator(`#${id} .experiment-run button`).first().click());
 });
 
@@ -67,7 +68,7 @@ function withNotebook(size, measure) {
 }
 
 async function openText(page) {
-  await page.locator('.writing > p', { hasText: 'Step 3 ' }).click();
+  await page.locator('.writing > p', { hasText: 'Step 3 writes' }).click();
   await page.locator('.source textarea:focus').waitFor();
   await page.waitForTimeout(1000);
 }

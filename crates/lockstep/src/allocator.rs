@@ -1,12 +1,13 @@
-//! The allocator, which can be given a limit.
+//! The allocator: mimalloc, since the simulations allocate a lot. It can be given a limit.
 //!
 //! Until then it counts nothing. A shared counter would slow down `lockstep raft`, whose threads allocate all the time.
 
 use cap::Cap;
-use std::alloc::{GlobalAlloc, Layout, System};
+use mimalloc::MiMalloc;
+use std::alloc::{GlobalAlloc, Layout};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-static CAPPED: Cap<System> = Cap::new(System, usize::MAX);
+static CAPPED: Cap<MiMalloc> = Cap::new(MiMalloc, usize::MAX);
 static IS_LIMITED: AtomicBool = AtomicBool::new(false);
 
 #[global_allocator]
@@ -27,13 +28,13 @@ macro_rules! forward {
         unsafe fn $name(&self, $($argument: $kind),*) -> $result {
             match IS_LIMITED.load(Ordering::Relaxed) {
                 true => unsafe { CAPPED.$name($($argument),*) },
-                false => unsafe { System.$name($($argument),*) },
+                false => unsafe { MiMalloc.$name($($argument),*) },
             }
         }
     )*};
 }
 
-// SAFETY: both allocators pass their blocks to `System` unchanged, so either may free or resize a block of the other.
+// SAFETY: both allocators pass their blocks to `MiMalloc` unchanged, so either may free or resize a block of the other.
 unsafe impl GlobalAlloc for Allocator {
     forward! {
         alloc(layout: Layout) -> *mut u8;

@@ -96,7 +96,7 @@ fn search(documents: u64) -> u64 {
         }
     }
     let hits = |_| {
-        let text = word() + &word();
+        let text = [word(), word()].concat();
         let query = dsl::read(&format!(
             r#"{{"query": {{"match": {{"text": "{text}"}}}}}}"#
         ));
