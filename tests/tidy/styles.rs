@@ -178,6 +178,25 @@ fn a_selector_that_goes_on_after_has_ends_in_a_named_element() {
     }
 }
 
+/// The same restyling happens whenever a shape comes or goes below the element with the `:has()`. That element can set a
+/// custom property instead.
+#[test]
+fn no_selector_goes_on_after_a_has_that_searches_a_picture() {
+    const AROUND: [&str; 8] = [
+        ":root", "body", "main", ".lesson", ".stage", ".pics", ".pic", ".scene",
+    ];
+    for file in all_sheets() {
+        let text = without_comments(&fs::read_to_string(&file).expect("a style sheet can be read"));
+        for selector in selectors(&without_arguments(&text)) {
+            let ancestors = selector.split_whitespace().rev().skip(1);
+            for ancestor in ancestors.filter(|it| it.contains(":has")) {
+                let is_around = |name: &&str| ancestor.starts_with(&format!("{name}:"));
+                assert!(!AROUND.iter().any(is_around), "{}: {selector}", shown(&file));
+            }
+        }
+    }
+}
+
 /// Removes all parentheses with their contents, but for the word `:has`.
 fn without_arguments(css: &str) -> String {
     let mut depth = 0;

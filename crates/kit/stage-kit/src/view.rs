@@ -213,22 +213,29 @@ fn id_of(tag: &VTag) -> Option<&str> {
     id.map(|(_, id)| id)
 }
 
-fn mark(html: &mut Html, marks: &[String]) {
+/// Returns whether it has marked an object, which makes the other objects of its picture recede.
+fn mark(html: &mut Html, marks: &[String]) -> bool {
     match html {
         Html::VTag(tag) => {
             let tag = Rc::make_mut(tag);
             if id_of(tag).is_some_and(|id| marks.iter().any(|mark| mark == id)) {
                 tag.add_attribute("data-marked", "");
-            } else if let Some(children) = tag.children_mut() {
-                mark(children, marks);
+                return tag.attributes.iter().any(|(name, _)| name == "data-key");
             }
+            let has_marks = tag.children_mut().is_some_and(|it| mark(it, marks));
+            if has_marks && tag.tag() == "svg" {
+                tag.add_attribute("data-has-marks", "");
+            }
+            has_marks
         }
         Html::VList(list) => {
+            let mut has_marks = false;
             for child in Rc::make_mut(list).iter_mut() {
-                mark(child, marks);
+                has_marks |= mark(child, marks);
             }
+            has_marks
         }
-        _ => {}
+        _ => false,
     }
 }
 
