@@ -73,7 +73,7 @@ impl Session {
                 {
                     awaited.push(id.as_str());
                 }
-                Block::Cell(cell) => {
+                Block::Cell(cell) if !awaited.is_empty() => {
                     let range = self.range_of(&cell.id);
                     let is_begun = range.is_some_and(|range| range.start < self.player.position());
                     if is_begun || page_state.work.ever.contains(&cell.id) {

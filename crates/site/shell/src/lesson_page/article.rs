@@ -201,7 +201,7 @@ pub(super) fn cell(index: usize, context: &Context) -> Html {
     };
     let preview = is_in_lesson.then(|| preview::html(context, index));
     html! {
-        <CellView key={cell.id.clone()} {index} {is_staged} {is_dragged} {is_read} {preview} setup={context.session.setup_of(&cell.id)} {is_playing} {follows_action} is_next={context.next_cell == Some(index)} cell={cell.clone()} {status} {done}
+        <CellView key={cell.id.clone()} {index} {is_staged} {is_dragged} {is_read} {preview} setup={context.session.setup_of(&cell.id)} {is_playing} {follows_action} is_next={context.next_cell() == Some(index)} cell={cell.clone()} {status} {done}
             language={context.session.setup.language} lang={context.lang()} send={context.send.clone()} versions={earlier::of_block(context, &cell.id)} />
     }
 }
@@ -211,9 +211,7 @@ fn answers_question(cell: &str, context: &Context) -> bool {
     let blocks = context.page_state.lesson.blocks.iter().rev();
     let above = blocks.skip_while(|block| block.id() != Some(cell)).skip(1);
     let between = above.take_while(|block| !matches!(block, Block::Cell(_)));
-    between
-        .filter_map(Block::id)
-        .any(|id| context.awaited.contains(&id))
+    between.filter_map(Block::id).any(|id| context.awaits(id))
 }
 
 /// Links to the lessons that replaced this one.

@@ -85,6 +85,8 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         revision: use_revision(shared, projector),
         stills: Default::default(),
         description: Default::default(),
+        next_cell: Default::default(),
+        awaited: Default::default(),
         is_still: false,
     });
     region::count_render("body");

@@ -41,10 +41,6 @@ pub(super) struct Context<'a> {
     pub projection: Option<Projection>,
     /// The position that the stage shows. During a film the run is already further on.
     pub shown: usize,
-    /// The cell to run next.
-    pub next_cell: Option<usize>,
-    /// The predictions that wait for the learner, and veil what follows them.
-    pub awaited: Vec<&'a str>,
     /// What is open or folded around the picture.
     pub layout: Layout,
     /// Changes that.
@@ -83,6 +79,8 @@ pub(super) struct Sources {
     pub revision: u32,
     pub stills: OnceCell<(Still, Option<Still>)>,
     pub description: OnceCell<Description>,
+    pub next_cell: OnceCell<Option<usize>>,
+    pub awaited: OnceCell<Vec<String>>,
     /// Whether it draws a figure in the text that does not have the stage.
     pub is_still: bool,
 }
@@ -95,6 +93,8 @@ impl Sources {
             shared,
             stills: OnceCell::new(),
             description: OnceCell::new(),
+            next_cell: OnceCell::new(),
+            awaited: OnceCell::new(),
             is_still: true,
             ..self.clone()
         })
@@ -119,9 +119,6 @@ impl<'a> Context<'a> {
                 .map_or(run.position(), |projection| projection.position),
             run,
             projection,
-            next_cell: super::article::next_cell(session),
-            // Only the learner's session knows what they have answered.
-            awaited: model.own().awaited_questions(),
             layout: sources.interface.layout(),
             interface: &sources.interface,
             shared: &sources.shared,
@@ -141,6 +138,25 @@ impl<'a> Context<'a> {
     pub(crate) fn description(&self) -> &Description {
         let describe = || self.shared.description(self.lang());
         self.sources.description.get_or_init(describe)
+    }
+
+    /// The learner's cell to run next. Every block asks, so it is found once for each render.
+    pub(crate) fn next_cell(&self) -> Option<usize> {
+        let find = || super::article::next_cell(self.model.own());
+        *self.sources.next_cell.get_or_init(find)
+    }
+
+    /// The predictions that wait for the learner, and veil what follows them. They too are found once.
+    pub(crate) fn awaited(&self) -> &[String] {
+        self.sources.awaited.get_or_init(|| {
+            let awaited = self.model.own().awaited_questions();
+            awaited.into_iter().map(str::to_owned).collect()
+        })
+    }
+
+    /// Whether this block is one of them.
+    pub(crate) fn awaits(&self, id: &str) -> bool {
+        self.awaited().iter().any(|it| it == id)
     }
 
     /// An element's ID. A still has none, so that the ID finds the stage's element.

@@ -97,7 +97,7 @@ pub(super) fn use_following(context: &Context<'_>) {
         known_touches.set(touches);
         hold_stage();
     });
-    use_effect_with(context.awaited.len(), |_| recheck_place());
+    use_effect_with(context.awaited().len(), |_| recheck_place());
 }
 
 /// Sends an event that shows a figure. Returns false if that needs more time, of which it has had a slice.

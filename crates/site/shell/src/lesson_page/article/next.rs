@@ -106,7 +106,7 @@ pub(crate) fn view(context: &Context) -> Html {
     let lang = context.lang();
     // Until then, what is left to do has the page's one solid button.
     let (done, all) = context.page_state.progress();
-    let onward = if context.next_cell.is_none() || done == all {
+    let onward = if context.next_cell().is_none() || done == all {
         "btn solid"
     } else {
         "btn"

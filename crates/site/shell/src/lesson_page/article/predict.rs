@@ -20,7 +20,7 @@ pub(crate) fn view(predict: &Predict, context: &Context) -> Html {
     let waiting = page_state.playback.pointing.as_deref() == Some(&predict.id);
     html! {
         <PredictView key={predict.id.clone()} id={predict.id.clone()} prediction={page_state.work.predictions.get(&predict.id).cloned()}
-            is_revealed={page_state.work.revealed.contains(&predict.id)} is_open={context.awaited.contains(&predict.id.as_str())} is_review={page_state.reviewing.is_some()} is_linked={context.model.was_linked(&predict.id)}
+            is_revealed={page_state.work.revealed.contains(&predict.id)} is_open={context.awaits(&predict.id)} is_review={page_state.reviewing.is_some()} is_linked={context.model.was_linked(&predict.id)}
             shared={context.shared.clone()} {waiting} asked={page_state.playback.asking.as_deref() == Some(&predict.id)} page={context.page.clone()} send={context.send.clone()} />
     }
 }

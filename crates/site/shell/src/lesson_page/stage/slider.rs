@@ -199,9 +199,7 @@ fn has_open_question<'a>(
 ) -> bool {
     let below = blocks.skip_while(|block| block.id() != Some(cell)).skip(1);
     let below = below.take_while(|block| !matches!(block, Block::Cell(_)));
-    below
-        .filter_map(Block::id)
-        .any(|id| context.awaited.contains(&id))
+    below.filter_map(Block::id).any(|id| context.awaits(id))
 }
 
 #[derive(PartialEq, Properties)]
