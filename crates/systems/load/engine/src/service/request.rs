@@ -45,7 +45,8 @@ pub(super) enum Event {
 pub(super) struct ScheduledEvent {
     pub(super) at: u64,
     pub(super) sequence: u64,
-    pub(super) what: Event,
+    /// Boxed, because a heap moves its elements many times.
+    pub(super) what: Box<Event>,
 }
 
 impl Ord for ScheduledEvent {

@@ -247,6 +247,7 @@ impl Simulation {
     pub(super) fn schedule(&mut self, at: u64, what: Event) {
         self.sequence += 1;
         let sequence = self.sequence;
+        let what = Box::new(what);
         self.due
             .push(Reverse(ScheduledEvent { at, sequence, what }));
     }
@@ -295,7 +296,7 @@ impl Simulation {
             _ => {
                 let due = self.due.pop()?.0;
                 self.now = due.at;
-                match due.what {
+                match *due.what {
                     Event::Attempt(mut request) => self.attempt(&mut request),
                     Event::Released(mut request, since) => self.call(&mut request, since),
                     Event::TimedOut(mut request) => self.failed(&mut request, Outcome::TimedOut),

@@ -58,7 +58,7 @@ impl Simulation {
 
     /// The requests that are backing off, in no particular order: the number of each, and the time of its retry.
     pub fn backing_off(&self) -> impl Iterator<Item = (u64, u64)> {
-        self.due.iter().filter_map(|due| match &due.0.what {
+        self.due.iter().filter_map(|due| match &*due.0.what {
             Event::Attempt(request) => Some((request.number, due.0.at)),
             _ => None,
         })
