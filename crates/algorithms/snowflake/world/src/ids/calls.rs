@@ -226,16 +226,13 @@ impl IdWorld {
     fn record(&mut self, name: &str, id: i64) -> Event {
         let position = self.issued.len();
         let process = self.processes[name].number;
-        let earlier = self.first.get(&id).map(|&position| {
-            let first = &self.issued[position];
-            FirstOccurrence {
-                by: first.by.clone(),
-                place: position,
-                cause: self.cause(first, name, process),
-            }
+        let place = *self.first.entry(id).or_insert(position);
+        let earlier = self.issued.get(place).map(|first| FirstOccurrence {
+            by: first.by.clone(),
+            place,
+            cause: self.cause(first, name, process),
         });
         self.duplicates += u64::from(earlier.is_some());
-        self.first.entry(id).or_insert(position);
         let overtakes = self.check_order(id).filter(|_| earlier.is_none());
         let issued = Rc::new(IssuedId {
             by: name.to_string(),
