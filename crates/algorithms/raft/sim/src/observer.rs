@@ -232,6 +232,9 @@ impl Observer {
         };
         if node.config().rules == Rules::ALL {
             node.validate();
+            if happenings.is_empty() && self.is_as_last_seen(node) {
+                return self.check_leader(node);
+            }
         }
         self.check_log(node)?;
         self.check_commit(members, node)?;
@@ -244,6 +247,14 @@ impl Observer {
             }
         }
         self.check_leader(node)
+    }
+
+    /// Whether its log and its commit index are those that were last checked, as they are after most ticks.
+    fn is_as_last_seen(&self, node: &Node) -> bool {
+        let (id, log) = (node.id(), node.log());
+        !node.has_ready()
+            && self.looked_at.get(&id) == Some(&log.last())
+            && self.commits.get(&id) == Some(&log.committed())
     }
 
     fn check_vote(&mut self, message: &Message) -> Check {
