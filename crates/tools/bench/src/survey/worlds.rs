@@ -28,6 +28,8 @@ pub(super) fn rows() -> Vec<Row> {
             .iter()
             .map(|(_, script)| format!("{script}\n"));
         let (once, metric) = (String::from_iter(scripts), first_result(&reference));
+        // The first run fills caches that the later ones would get for free.
+        apply(world_type, &once);
         let directly = seconds(&mut || apply(world_type, &once));
         let times = [1, 10]
             .map(|times| seconds(&mut || experiment(world_type, once.repeat(times), metric)));
