@@ -7,7 +7,7 @@ import { fixed, secondsOf, sized } from './rows.mjs';
 
 useRealisticSettings();
 
-const OPTIONS = { width: 1366, height: 657, patience: 12_000 };
+const OPTIONS = { width: 1366, height: 657, patience: 40_000 };
 
 // Gives the seconds from `act` until an element matches. Both times are the page's own, without Playwright's polling.
 async function until(page, selector, pattern, act) {

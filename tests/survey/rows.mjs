@@ -13,7 +13,7 @@ const rows = [];
 export const record = (through, row) => rows.push({ through, ...row });
 
 export function group(name, body) {
-  if (WORDS.length === 0 || WORDS.some((word) => name.includes(word))) test(name, body);
+  if (WORDS.length === 0 || WORDS.every((word) => name.includes(word))) test(name, body);
 }
 
 // Adds a row. `measure` gives the seconds for an input of 1 or of 10 times the usual size.

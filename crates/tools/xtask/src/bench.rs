@@ -84,7 +84,7 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
     delegate(&mut native)
 }
 
-/// Runs the rows of tests/survey that have one of these words, or all.
+/// Runs the rows of tests/survey that have all of these words.
 fn survey(words: &[String]) -> Result<ExitCode> {
     install_browser()?;
     build::build(build::Profile::Release)?;
