@@ -62,13 +62,15 @@ fn libraries(selection: &[String]) -> Result<BTreeSet<String>> {
     Ok(output(tree.args(selection))?.lines().map(name).collect())
 }
 
+/// A library that bundles C sources keeps their licence in their folder.
 fn licence_texts(folder: &Path) -> Result<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
-    for entry in folders::list(folder)? {
-        let name = entry.file_name().to_string_lossy().to_uppercase();
+    for file in folders::files(folder)? {
+        let name = file.file_name().unwrap_or_default();
+        let name = name.to_string_lossy().to_uppercase();
         let starts = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE"];
-        if entry.path().is_file() && starts.iter().any(|start| name.starts_with(start)) {
-            let bytes = fs::read(entry.path())?;
+        if starts.iter().any(|start| name.starts_with(start)) {
+            let bytes = fs::read(file)?;
             texts.insert(String::from_utf8_lossy(&bytes).trim().to_owned());
         }
     }
