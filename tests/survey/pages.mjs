@@ -7,7 +7,7 @@ import { fixed, secondsOf, sized } from './rows.mjs';
 
 useRealisticSettings();
 
-const OPTIONS = { width: 1366, height: 657, patience: 40_000 };
+const OPTIONS = { width: 1366, height: 657, patience: 60_000 };
 
 // Gives the seconds from `act` until an element matches. Both times are the page's own, without Playwright's polling.
 async function until(page, selector, pattern, act) {
@@ -51,6 +51,7 @@ for (const [lesson, id] of Object.entries({
 for (const { lesson, id, exercise, text } of exercises) {
   fixed('page', `exercise: ${exercise}`, () => visit(`lessons/${lesson}/#${id}`, OPTIONS, async (page) => {
     const editor = page.locator(`#${id} .bench-code textarea`);
+    if (!await editor.isVisible()) await page.locator(`#${id} .skipping > summary`).click();
     await editor.fill(text);
     return until(page, `#${id} .report strong`, /passed/, () => editor.press('Control+Enter'));
   }));

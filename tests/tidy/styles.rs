@@ -191,7 +191,11 @@ fn no_selector_goes_on_after_a_has_that_searches_a_picture() {
             let ancestors = selector.split_whitespace().rev().skip(1);
             for ancestor in ancestors.filter(|it| it.contains(":has")) {
                 let is_around = |name: &&str| ancestor.starts_with(&format!("{name}:"));
-                assert!(!AROUND.iter().any(is_around), "{}: {selector}", shown(&file));
+                assert!(
+                    !AROUND.iter().any(is_around),
+                    "{}: {selector}",
+                    shown(&file)
+                );
             }
         }
     }
