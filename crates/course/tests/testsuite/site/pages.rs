@@ -114,8 +114,9 @@ fn a_cell_shows_the_panel_that_it_names_and_an_unknown_name_lists_the_valid_ones
     let page = |attributes| text(&site(&[(EN, &lesson(attributes))]), "lessons/swap/");
     assert!(page("show=election").contains("election-panel"));
     assert!(page("show=election mark=n2").contains("data-marked"));
-    assert!(page("show=election mark=n2").contains("data-has-marks"));
-    assert!(!page("show=election").contains("data-has-marks"));
+    // The other objects recede only beside one that travels.
+    assert!(page("show=logs mark=commit-1").contains("data-has-marks"));
+    assert!(!page("show=logs mark=n2").contains("data-has-marks"));
     assert!(page("mark=n2").contains("data-marked"));
     assert!(!page("").contains("class=\"scenes\""));
 
