@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { exportItem, openMenu } from './menu.mjs';
 import { editorOf } from './reader.mjs';
-import { reloads, settled, showView, source, visit } from './site.mjs';
+import { failDownloads, reloads, settled, showView, source, visit } from './site.mjs';
 import { commands } from './terminal.mjs';
 import { ALL_WORLDS } from './worlds.mjs';
 
@@ -87,7 +87,7 @@ test('a lesson on transactions downloads real schemas and labels only when a cel
 
 test('a failed download gives the input back, and the next attempt works', () =>
   visit('play/search/', { expected: FAILED_REQUEST }, async (page) => {
-    await page.route(/assets\/sql_to_dsl-/, (route) => route.abort());
+    await failDownloads(page, /assets\/sql_to_dsl-/);
     await enter(page, SQL);
     await page.getByText('Loading the code for this command').waitFor();
     await page.getByText('This feature did not load').waitFor();
@@ -103,7 +103,7 @@ test('saved work stays as it is if the part that it needs does not load', () =>
     await enter(page, SQL);
     await page.locator('.terminal .out', { hasText: '"match_phrase"' }).waitFor();
     const work = await saved(page, 'play-search');
-    await page.route(/assets\/sql_to_dsl-/, (route) => route.abort());
+    await failDownloads(page, /assets\/sql_to_dsl-/);
     await page.reload();
     await page.getByText('The interactive part did not load').waitFor();
     await settled(page);
@@ -122,7 +122,7 @@ test('a lesson downloads the readers of saved work only if it has some, and keep
     assert.equal(await firstCell(page).inputValue(), 'analyze Mine');
 
     const work = await saved(page, 'inverted-index');
-    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    await failDownloads(page, /assets\/saved_work-/);
     await page.reload();
     await page.getByText('The interactive part did not load').waitFor();
     await settled(page);
@@ -151,7 +151,7 @@ test('a lesson runs its cells before the part `interaction` arrives, and then op
 
 test('a tab that cannot read the work of another tab says so, and does not overwrite it', () =>
   visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
-    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    await failDownloads(page, /assets\/saved_work-/);
     const other = await page.context().newPage();
     await other.goto(page.url());
     await settled(other);
@@ -172,7 +172,7 @@ test('a tab that cannot read the work of another tab says so, and does not overw
 
 test('a notice whose code does not load can be requested again', () =>
   visit(LESSON, { expected: FAILED_REQUEST }, async (page) => {
-    await page.route(/assets\/saved_work-/, (route) => route.abort());
+    await failDownloads(page, /assets\/saved_work-/);
     await page.evaluate(() => { location.hash = '#v1.search.x'; });
     await page.getByText('A message about your work did not load').waitFor();
     await page.unrouteAll();
@@ -182,7 +182,7 @@ test('a notice whose code does not load can be requested again', () =>
 
 test('search reports a failed download of its code, and works when it is opened again', () =>
   visit('glossary/', { expected: FAILED_REQUEST }, async (page) => {
-    await page.route(/assets\/site_search-/, (route) => route.abort());
+    await failDownloads(page, /assets\/site_search-/);
     await page.keyboard.press('/');
     await page.getByText('A file failed to load').waitFor();
     await page.unrouteAll();
@@ -207,7 +207,7 @@ test('a lesson starts with the panels that it shows, and downloads another view 
 
 test('a view that does not load gives way to the lesson’s, and can be chosen again', () =>
   visit('lessons/new-leader/', { expected: FAILED_REQUEST }, async (page) => {
-    await page.route(/assets\/draw_raft-/, (route) => route.abort());
+    await failDownloads(page, /assets\/draw_raft-/);
     const views = (await openMenu(page)).locator('select');
     await views.selectOption('All details');
     await page.getByText('This picture has not loaded yet').waitFor();

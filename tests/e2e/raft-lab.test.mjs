@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { assertAccessible, assertFits, visit } from './site.mjs';
+import { assertAccessible, assertFits, routeNow, visit } from './site.mjs';
 
 const PATH = 'lab/raft/';
 const CORRECT = readFileSync(new URL('../../crates/algorithms/raft/lab/src/go/example.go', import.meta.url), 'utf8');
@@ -93,7 +93,7 @@ test('your own code stays private and stays text, and its failing case runs firs
 test('the local folder waits until you run it, a search stops at once, and a link replays a case on a small Chinese screen', () =>
   visit(`zh/${PATH}`, { width: 320, theme: 'dark' }, async (page) => {
     const follow = (hash) => page.evaluate((hash) => void (location.hash = hash), hash);
-    await page.route('**/lab/raft/files.json', (route) => route.fulfill({ json: [{ path: 'raft.go', text: CORRECT }] }));
+    await routeNow(page, '**/lab/raft/files.json', (route) => route.fulfill({ json: [{ path: 'raft.go', text: CORRECT }] }));
     await follow('local');
     await page.getByLabel('种子数').fill('10000');
     assert.equal(await page.locator('.rl-scenarios').count(), 0);

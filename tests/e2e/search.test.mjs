@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assertAccessibleInBothThemes, assertFits, settled, visit } from './site.mjs';
+import { assertAccessibleInBothThemes, assertFits, failDownloads, settled, visit } from './site.mjs';
 
 async function ask(page, question) {
   await page.keyboard.press('/');
@@ -133,14 +133,11 @@ test('the shortcut can be disabled, and stays disabled', () =>
 
 test('an index that fails to load is reported, and requested again', () =>
   visit('lab/', { expected: [/search-/, /Failed to load/, /Service Worker registration blocked/] }, async (page) => {
-    await page.route(/search-.*json/, (route) => route.abort());
-    // The first request of a page that is already open can slip past a new route.
-    await page.reload();
-    await settled(page);
+    await failDownloads(page, /search-.*json/);
     await page.keyboard.press('/');
     await page.getByRole('dialog').getByRole('combobox').fill('seed');
     await page.getByText('failed to load').waitFor();
-    await page.unroute(/search-.*json/);
+    await page.unrouteAll();
     await page.keyboard.press('Escape');
     // A slash typed before the dialog has closed would go into its field.
     await page.getByRole('dialog').waitFor({ state: 'hidden' });

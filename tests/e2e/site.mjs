@@ -222,6 +222,19 @@ async function programSettled(page) {
   }
 }
 
+// `page.route` for a page that is already open. Chromium tells the page of a route later than it answers, so on a busy machine
+// the next request could slip past.
+export async function routeNow(page, pattern, handler) {
+  await page.route(pattern, handler);
+  await page.route(/\?routed$/, (route) => route.fulfill({ body: 'routed' }));
+  await page.evaluate(async () => {
+    while (await (await fetch('?routed')).text() !== 'routed');
+  });
+}
+
+// Makes the downloads that match fail, until `page.unrouteAll`.
+export const failDownloads = (page, pattern) => routeNow(page, pattern, (route) => route.abort());
+
 // Runs `act`, which reloads the page, and waits for the new page. A load event would not tell the two loads apart.
 export async function reloads(page, act) {
   await page.evaluate(() => { globalThis.isFormer = true; });
