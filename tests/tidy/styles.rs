@@ -156,26 +156,33 @@ fn every_rule_for_the_home_page_names_a_class_that_no_other_page_has() {
     }
 }
 
+/// Fails if a sheet has a selector that `is_slow`. That must find the selector `slow`, and not the selector `quick`.
+fn forbid(is_slow: fn(&[&str]) -> bool, slow: &str, quick: &str) {
+    let find = |css: &str| {
+        let is_found = |selector: &&str| is_slow(&Vec::from_iter(selector.split_whitespace()));
+        selectors(&without_arguments(css))
+            .find(is_found)
+            .map(str::to_owned)
+    };
+    assert!(find(slow).is_some() && find(quick).is_none());
+    for file in all_sheets() {
+        let css = without_comments(&read_if_there(&file));
+        assert_eq!(find(&css), None, "{}", shown(&file));
+    }
+}
+
 /// When a `:has()` may have changed, Chromium restyles every descendant that any rule selects after
 /// any `:has()`. So one rule that ends in an arbitrary element makes each step of a lesson restyle
 /// whole subtrees.
 #[test]
 fn a_selector_that_goes_on_after_has_ends_in_a_named_element() {
-    for file in all_sheets() {
-        let text = without_comments(&fs::read_to_string(&file).expect("a style sheet can be read"));
-        for selector in selectors(&without_arguments(&text)) {
-            let compounds: Vec<&str> = selector.split_whitespace().collect();
-            let Some((subject, ancestors)) = compounds.split_last() else {
-                continue;
-            };
+    let is_slow = |compounds: &[&str]| {
+        compounds.split_last().is_some_and(|(subject, ancestors)| {
             let is_arbitrary = subject.starts_with(['*', ':']) && !subject.starts_with(":is");
-            assert!(
-                !(is_arbitrary && ancestors.iter().any(|ancestor| ancestor.contains(":has"))),
-                "{}: {selector}",
-                shown(&file)
-            );
-        }
-    }
+            is_arbitrary && ancestors.iter().any(|ancestor| ancestor.contains(":has"))
+        })
+    };
+    forbid(is_slow, ".a:has(.b) > :not(.c)", ".a:has(.b) > .c");
 }
 
 /// The same restyling happens whenever a shape comes or goes below the element with the `:has()`. That element can set a
@@ -185,20 +192,30 @@ fn no_selector_goes_on_after_a_has_that_searches_a_picture() {
     const AROUND: [&str; 8] = [
         ":root", "body", "main", ".lesson", ".stage", ".pics", ".pic", ".scene",
     ];
-    for file in all_sheets() {
-        let text = without_comments(&fs::read_to_string(&file).expect("a style sheet can be read"));
-        for selector in selectors(&without_arguments(&text)) {
-            let ancestors = selector.split_whitespace().rev().skip(1);
-            for ancestor in ancestors.filter(|it| it.contains(":has")) {
-                let is_around = |name: &&str| ancestor.starts_with(&format!("{name}:"));
-                assert!(
-                    !AROUND.iter().any(is_around),
-                    "{}: {selector}",
-                    shown(&file)
-                );
-            }
-        }
-    }
+    let is_slow = |compounds: &[&str]| {
+        let is_around = |it: &str| {
+            AROUND
+                .iter()
+                .any(|name| it.starts_with(&format!("{name}:")))
+        };
+        let mut ancestors = compounds.iter().rev().skip(1);
+        ancestors.any(|it| it.contains(":has") && is_around(it))
+    };
+    forbid(is_slow, ".pic:has(.b) .c", ".pic:has(.b)");
+}
+
+/// With `p + p` anywhere in a sheet, Chromium restyles every `p` of an article that gains or loses a block. With
+/// `.a + *` it restyles the whole article. `:not(:first-of-type)` is free of that.
+#[test]
+fn a_selector_of_siblings_starts_at_a_class_and_ends_in_a_named_element() {
+    let is_slow = |compounds: &[&str]| {
+        let has_class = |it: &str| it.contains(['.', '#', '[']) || it.starts_with(":is");
+        let mut pairs = compounds.array_windows();
+        matches!(compounds, [.., "+" | "~", "*"])
+            || pairs.any(|[left, next]| ["+", "~"].contains(next) && !has_class(left))
+    };
+    forbid(is_slow, ".a p + p", ".a + p");
+    forbid(is_slow, ".a ~ *", ".a ~ * b");
 }
 
 /// Removes all parentheses with their contents, but for the word `:has`.
