@@ -42,8 +42,8 @@ impl Model {
             .staging()
             .blocks()
             .iter()
-            .filter(is_cell)
-            .find(|it| it.has_clock())?;
+            .filter(|it| it.has_clock())
+            .find(is_cell)?;
         own.setup.pace?;
         let is_result = |it: &Figure| it.block == cell.block && it.moment == Moment::After;
         let figure = self.staged().filter(is_result)?;

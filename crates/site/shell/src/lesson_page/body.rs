@@ -87,6 +87,7 @@ pub(crate) fn LessonBody(props: &LessonBodyProps) -> Html {
         description: Default::default(),
         next_cell: Default::default(),
         awaited: Default::default(),
+        staged_block: Default::default(),
         is_still: false,
     });
     region::count_render("body");

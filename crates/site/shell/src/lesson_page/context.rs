@@ -81,6 +81,7 @@ pub(super) struct Sources {
     pub description: OnceCell<Description>,
     pub next_cell: OnceCell<Option<usize>>,
     pub awaited: OnceCell<Vec<String>>,
+    pub staged_block: OnceCell<Option<String>>,
     /// Whether it draws a figure in the text that does not have the stage.
     pub is_still: bool,
 }
@@ -95,6 +96,7 @@ impl Sources {
             description: OnceCell::new(),
             next_cell: OnceCell::new(),
             awaited: OnceCell::new(),
+            staged_block: OnceCell::new(),
             is_still: true,
             ..self.clone()
         })
@@ -157,6 +159,12 @@ impl<'a> Context<'a> {
     /// Whether this block is one of them.
     pub(crate) fn awaits(&self, id: &str) -> bool {
         self.awaited().iter().any(|it| it == id)
+    }
+
+    /// Whether the stage shows this block's figure. That too is found once.
+    pub(crate) fn is_staged(&self, id: &str) -> bool {
+        let find = || self.model.staged().map(|it| it.block);
+        self.sources.staged_block.get_or_init(find).as_deref() == Some(id)
     }
 
     /// An element's ID. A still has none, so that the ID finds the stage's element.

@@ -31,7 +31,7 @@ pub(super) fn view(context: &Context, piece: &Piece, block: Option<usize>) -> Ht
     });
     let index = played.and_then(|played| lesson.cells().position(|it| it.id == played.id));
     let id = played.map(|it| it.id.clone());
-    let is_staged = id.is_some() && model.staged().map(|it| it.block) == id;
+    let is_staged = id.as_deref().is_some_and(|id| context.is_staged(id));
     let read = shown
         .pieces
         .iter()
