@@ -1,5 +1,7 @@
 //! Exact probabilities for the built-in shuffles, computed without trials.
 
+use std::cell::OnceCell;
+
 use balance::exact::{first_two, order_chances, position_counts, position_matrix};
 use balance::run::{self, trial_draws};
 use balance::trial::Operation;
@@ -12,12 +14,12 @@ use super::settings::Settings;
 pub struct Exact {
     /// The probability that value v ends at position p.
     pub matrix: Square<f64>,
-    /// The probability that value a comes first and b second.
-    pub pairs: Square<f64>,
     /// The probability of each permutation, by index, if there are few enough to enumerate.
     pub orders: Option<Vec<f64>>,
     /// The highest probability of coming first, as a fraction, if that is short enough to read.
     pub words: Option<String>,
+    shuffle: Shuffle,
+    pairs: OnceCell<Square<f64>>,
 }
 
 impl Exact {
@@ -27,10 +29,18 @@ impl Exact {
         let (shuffle, n) = (settings.shuffle(side)?, settings.n);
         Some(Exact {
             matrix: position_matrix(shuffle, n).ok()?,
-            pairs: first_two(shuffle, n).ok()?,
             orders: order_chances(shuffle, n).ok(),
             words: fraction(shuffle, n),
+            shuffle,
+            pairs: OnceCell::new(),
         })
+    }
+
+    /// The probability that value a comes first and b second. Only one chart needs it, and it takes long, so it is computed on demand.
+    pub(super) fn pairs(&self) -> &Square<f64> {
+        let compute = || first_two(self.shuffle, self.matrix.n());
+        self.pairs
+            .get_or_init(|| compute().expect("the matrix has passed the same check"))
     }
 
     /// Each element's probability of coming first.

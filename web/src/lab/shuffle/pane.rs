@@ -36,6 +36,9 @@ pub(super) fn HeatMaps(props: &HeatMapsProps) -> Html {
         ..
     } = props;
     let hidden = (!props.has_started).then_some("script-less");
+    // A page that renders again has JavaScript, so nobody would see a hidden map.
+    let is_first_render = use_mut_ref(|| true).replace(false);
+    let is_drawn = props.has_started || is_first_render;
     let map = |side: usize| {
         let view = &props.views[side];
         let name = names::name(&props.settings.programs[side], props.theirs[side], lang);
@@ -44,7 +47,7 @@ pub(super) fn HeatMaps(props: &HeatMapsProps) -> Html {
                 <div class={hidden}>
                     <h2>if shows_b { { ["A ", "B "][side] }{ name } } else { { lang.say("All positions", "全部位置") } }</h2>
                     { heading(lang.say("Where does each element end up?", "每个元素最终在哪个位置？"), view.basis(lang)) }
-                    if view.is_known() { <Picture {lang} {live} drawn={RenderedChart::new(&view.qualified_matrix(), width, lang)} /> }
+                    if is_drawn && view.is_known() { <Picture {lang} {live} drawn={RenderedChart::new(&view.qualified_matrix(), width, lang)} /> }
                 </div>
             </section>
         }

@@ -245,7 +245,7 @@ impl View {
     #[must_use]
     pub fn load(&self, dead: Option<usize>) -> Option<Vec<f64>> {
         let pairs: Square<f64> = match (&self.exact, self.trials) {
-            (Some(exact), 0) => exact.pairs.clone(),
+            (Some(exact), 0) => exact.pairs().clone(),
             (None, 0) => return None,
             (_, trials) => {
                 let mut pairs = Square::filled(self.n, 0.0);
