@@ -86,7 +86,7 @@ for (const name of ['home', 'lesson', 'laboratory']) {
       await measured(page, true);
       const { lcp, downloaded, interactive } = await seen(page);
       t.diagnostic(`${name}, slow 4G and a CPU 4 times slower: largest contentful paint ${lcp.toFixed(0)} ms (target 1800), interactive at ${interactive.toFixed(0)} ms ` +
-        `(${(interactive - downloaded).toFixed(0)} ms after the download)`);
+        `(target 2500), which is ${(interactive - downloaded).toFixed(0)} ms after the download`);
     }));
 }
 
@@ -181,7 +181,7 @@ for (const [lesson, lines] of Object.entries(LONG)) {
         await settled(page);
         const took = await traced(page, steps);
         const format = ([median, slowest]) => `${median.toFixed(1)} ms (at most ${slowest.toFixed(1)})`;
-        for (const [name, times, target] of [['step', 40, 16], ['jump', 30, 50]]) {
+        for (const [name, times, target] of [['step', 40, 8], ['jump', 30, 50]]) {
           const { count: moves, work, frame } = took(name);
           assert.equal(moves, times);
           t.diagnostic(`${lesson}, ${count} commands: a ${name} takes ${format(work)} of CPU time (target ${target}); its frame is drawn after ${format(frame)}`);
@@ -208,8 +208,8 @@ async function sweep([selector, watched]) {
 }
 
 for (const [name, lesson, block, input, watched, target] of [
-  ['a drag', 'hashed-wheel', 'turn', '#dragged-number', '#stage-panel', 16],
-  ['a drag', 'revisions', 'writes', '#dragged-number', '#stage-panel', 16],
+  ['a drag', 'hashed-wheel', 'turn', '#dragged-number', '#stage-panel', 8],
+  ['a drag', 'revisions', 'writes', '#dragged-number', '#stage-panel', 8],
   ['a gesture, to the picture,', 'snowflake-layout', 'century', '.stage .grip', '#stage-panel', 16],
   ['a gesture, to the goals,', 'snowflake-layout', 'century', '.stage .grip', '.stage .goals', 100],
   ['a gesture, to the picture,', 'early', 'never-early', '#never-early-value', '#stage-panel', 16],
@@ -253,7 +253,7 @@ for (const n of [7, 100]) {
       await page.waitForTimeout(1000);
       for (const [name, phase] of Object.entries(phases)) {
         const { wall, cpu } = await longestTask(page, phase);
-        t.diagnostic(`n = ${n}, ${name}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 50)`);
+        t.diagnostic(`n = ${n}, ${name}: longest task ${cpu.toFixed(0)} ms of CPU time, ${wall.toFixed(0)} ms of wall-clock time (target 30)`);
       }
       await button.click();
       await page.locator('.trials-status .state').filter({ hasText: /stopped/ }).waitFor();
@@ -289,7 +289,7 @@ async function runningTimes() {
   return times.slice(1).map((time, index) => time - times[index]);
 }
 
-for (const [rate, target] of [[1, 55], [4, 30]]) {
+for (const [rate, target] of [[1, 55], [4, 50]]) {
   for (const path of ['play/raft/', 'play/timers/', 'play/ids/', 'play/load/', 'play/crawler/', 'lessons/new-leader/', 'lessons/load-balancing/']) {
     test(`${path}: the frame rate of a running picture, with the CPU slowed ${rate} times`, (t) =>
       visit(path, { motion: true, fresh: true }, async (page) => {

@@ -1,6 +1,7 @@
 // The survey's inputs. Each takes a size, which is 1 or 10.
 
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 
 export const bench = (part) => JSON.parse(execFileSync(process.env.BENCH, ['--survey', part], { maxBuffer: Infinity }));
 
@@ -50,6 +51,23 @@ export function trace(size) {
     timestamp: 1e15 + at * 10, duration: 2e6 - at * 20, localEndpoint: { serviceName: `service-${at % 12}` },
   })));
 }
+
+// It only elects leaders.
+export const raft = readFileSync(new URL('../../crates/algorithms/raft/lab/src/go/example.go', import.meta.url), 'utf8');
+
+const transfer = (session, from, to) => `program ${session} {
+BEGIN;
+SELECT balance FROM accounts WHERE id = ${from};
+UPDATE accounts SET balance = balance - 10 WHERE id = ${from};
+UPDATE accounts SET balance = balance + 10 WHERE id = ${to};
+SELECT balance FROM accounts WHERE id = ${to};
+COMMIT;
+}`;
+
+export const transfers = `CREATE TABLE accounts (id INT PRIMARY KEY, balance INT);
+INSERT INTO accounts VALUES (1, 50), (2, 50), (3, 50);
+${transfer('A', 1, 2)}
+${transfer('B', 3, 1)}`;
 
 // The export of a student who has solved these challenges. `remark` makes each program their own.
 export function solvedWork(solved, remark) {

@@ -2,7 +2,7 @@
 
 import { deflateSync } from 'node:zlib';
 import { address, useRealisticSettings, visit } from '../e2e/site.mjs';
-import { decks, exercises, experiment, history, notebook, starters, trace } from './inputs.mjs';
+import { decks, exercises, experiment, history, notebook, raft, starters, trace, transfers } from './inputs.mjs';
 import { fixed, secondsOf, sized } from './rows.mjs';
 
 useRealisticSettings();
@@ -28,7 +28,7 @@ async function until(page, selector, pattern, act) {
 }
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).first().click();
-const choose = (input, text) => input.setInputFiles({ name: 'input.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
+const choose = (input, text, name = 'input.txt') => input.setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
 const runExperiment = (path, id) => visit(path, OPTIONS, async (page) => {
   // A lesson's recorded chart gives way to the live one.
@@ -113,6 +113,22 @@ fixed('page', 'load laboratory: 99% utilisation', () => visit('lab/load/', OPTIO
 
 fixed('page', 'client laboratory: its example', () => visit('lab/clients/', OPTIONS, (page) =>
   until(page, '.cl-run', /violation.* in \d+ runs/, () => press(page, 'A write under an etcd mutex'))));
+
+sized('page', 'Raft laboratory: 3 seeds of each scenario', (size) => visit('lab/raft/', OPTIONS, async (page) => {
+  await choose(page.getByLabel('Choose files'), raft, 'raft.go');
+  const seeds = page.getByLabel('Seeds');
+  await seeds.fill(String(3 * size));
+  return secondsOf(async () => {
+    await seeds.press('Enter');
+    for (const hasText of [/^Running/, 'Passing is not a proof']) await page.locator('.rl-status', { hasText }).waitFor({ timeout: OPTIONS.patience });
+  });
+}));
+
+fixed('page', 'Try every order: two transactions of four statements', () => visit('play/transactions/', OPTIONS, async (page) => {
+  await press(page, 'Try every order of your own transactions');
+  await page.locator('.orders textarea').fill(transfers);
+  return until(page, '.orders-verdict', /^Ran /, () => press(page, 'Run all orders'));
+}));
 
 fixed('page', 'search: the first query', () => visit('', OPTIONS, (page) =>
   until(page, '[role=dialog] [role=option], dialog [role=option]', /./, async () => {

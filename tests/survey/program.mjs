@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { decks, exercises, experiment, history, solutions, solvedWork, starters, times } from './inputs.mjs';
+import { decks, exercises, experiment, history, raft, solutions, solvedWork, starters, times } from './inputs.mjs';
 import { fixed, secondsOf, sized } from './rows.mjs';
 
 const WORK = mkdtempSync(join(tmpdir(), 'lockstep-survey-'));
@@ -73,7 +73,7 @@ sized('program', 'shuffle: 10,000 decks of 40', (size) => lockstep(['shuffle', w
 sized('program', 'history: 5,000 operations', (size) => lockstep(['history', written('history.json', history(size))]));
 
 sized('program', 'raft: 10 seeds', (size) => {
-  written('raft/raft.go', readFileSync(own('crates/algorithms/raft/lab/src/go/example.go')));
+  written('raft/raft.go', raft);
   return lockstep(['raft', 'raft', '--scenario', 'elections', '--seeds', 10 * size]);
 });
 

@@ -11,8 +11,8 @@
 //! | `fastrand Vec` | a new list per trial, as in Go's `rand.Perm` and most naive programs | 22 ns |
 //!
 //! Our loops for n = 7 also have a compile-time length, so the second is the fair comparison there.
-//! It is usually the fastest peer, which has its own column. The goal for moving 7 elements is
-//! relative to the fastest peer, and the other goals to the first.
+//! It is usually the fastest peer, which has its own column. The goals for counting outcomes are
+//! relative to the first peer, and the others to the fastest.
 //!
 //! `fastrand` counts no pairs, and its generator is much simpler than ChaCha. The judge of printed
 //! decks needs `python3-venv`, and installs NumPy under `target/`.
@@ -46,7 +46,8 @@ pub fn run(report: &mut Report) {
         let trials = 1 << 16;
         let work = ours(Run::new(fair(n, kind)), trials);
         let name = format!("n = {n}, {}", kind.name());
-        report.compare(&name, trials, Some(1.0), &mut with_peers(work, n, trials));
+        let goal = if kind == Kind::Xoshiro128pp { 2.0 } else { 1.5 };
+        report.compare_with_best(&name, trials, goal, &mut with_peers(work, n, trials));
     }
     for (n, trials) in [(7, 1 << 18), (52, 1 << 15)] {
         for shuffle in Shuffle::all(n) {

@@ -70,6 +70,9 @@ pub(crate) fn run(args: Vec<String>) -> Result<ExitCode> {
             false => Ok(ExitCode::SUCCESS),
         };
     }
+    if areas.is_empty() {
+        areas = all_areas()?;
+    }
     let rows = if wasm {
         Some(measure_in_browser(&areas)?)
     } else {
@@ -129,14 +132,11 @@ fn measure_pages() -> Result<ExitCode> {
 }
 
 /// Only the peers of the named areas are compiled.
-fn features(areas: &[String]) -> Vec<String> {
-    match areas {
-        [] => vec!["--features=peers".to_string()],
-        _ => vec![
-            "--no-default-features".to_string(),
-            format!("--features={}", areas.join(",")),
-        ],
-    }
+fn features(areas: &[String]) -> [String; 2] {
+    [
+        "--no-default-features".to_string(),
+        format!("--features={}", areas.join(",")),
+    ]
 }
 
 /// Runs the benchmarks in Chromium: tests/e2e/bench.mjs opens a page that imports the program. Returns the path of the
@@ -180,11 +180,7 @@ fn measure_in_browser(areas: &[String]) -> Result<PathBuf> {
     node.arg(root().join("tests/e2e/bench.mjs"))
         .arg(format!("http://{address}/"))
         .arg(&rows);
-    must_run(node.args(if areas.is_empty() {
-        all_areas()?
-    } else {
-        areas.to_vec()
-    }))?;
+    must_run(node.args(areas))?;
     Ok(rows)
 }
 

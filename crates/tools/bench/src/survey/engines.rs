@@ -76,10 +76,10 @@ fn timeouts(count: u64) -> u64 {
         if id % 10 > 0 {
             timers.cancel(random.u32(..=id));
         } else {
-            timers.advance(1, |_, _| fired += 1);
+            timers.advance(timers.now() + 1, |_, _| fired += 1);
         }
     }
-    timers.advance(30_000, |_, _| fired += 1);
+    timers.advance(timers.now() + 30_000, |_, _| fired += 1);
     fired
 }
 

@@ -1,6 +1,6 @@
 //! An experiment in each world, against applying the same commands to the world directly.
 
-use lesson::experiment::{Design, Measure, Plan, Runner};
+use lesson::experiment::{Design, Measure, Outcome, Plan, Runner};
 use lesson::{Reference, World, WorldType};
 use serde_json::{Value, json};
 
@@ -31,17 +31,29 @@ pub(super) fn rows() -> Vec<Row> {
         // The first run fills caches that the later ones would get for free.
         apply(world_type, &once);
         let directly = seconds(&mut || apply(world_type, &once));
-        let times = [1, 10]
-            .map(|times| seconds(&mut || experiment(world_type, once.repeat(times), metric)));
+        let mut is_refused = false;
+        let times = [1, 10].map(|times| {
+            seconds(&mut || {
+                let finished = experiment(world_type, once.repeat(times), metric);
+                is_refused |= finished < SEEDS as u64;
+                finished
+            })
+        });
+        let refusal = if is_refused {
+            "; a run was refused"
+        } else {
+            ""
+        };
         Row {
             work: format!("{world}: {SEEDS} runs of its starters, once and ten times over"),
             seconds: times,
-            remark: format!("{:.1} times the world alone", times[0] / directly),
+            remark: format!("{:.1} times the world alone{refusal}", times[0] / directly),
         }
     };
     labs::worlds::NAMES.map(row).into()
 }
 
+/// Returns how many runs were played to their end.
 fn experiment(world_type: &'static dyn WorldType, commands: String, metric: &str) -> u64 {
     let plan = Plan {
         world: world_type.name().to_owned(),
@@ -57,9 +69,9 @@ fn experiment(world_type: &'static dyn WorldType, commands: String, metric: &str
         },
     };
     let mut runner = Runner::new(world_type, plan);
-    (0..SEEDS)
-        .map(|run| runner.run(run).outcomes.len() as u64)
-        .sum()
+    let outcomes = (0..SEEDS).flat_map(|run| runner.run(run).outcomes);
+    let is_finished = |it: &Outcome| !matches!(it, Outcome::Error | Outcome::TooLong);
+    outcomes.filter(is_finished).count() as u64
 }
 
 fn apply(world_type: &dyn WorldType, script: &str) -> u64 {
