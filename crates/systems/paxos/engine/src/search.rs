@@ -9,10 +9,11 @@
 //! - A Promise that its proposer no longer awaits is removed.
 //! - States that differ only in the names of the acceptors count as one.
 
-use std::collections::BTreeSet;
+mod seen;
 
 use crate::message::{Ballot, Body, Message, chosen};
-use crate::nodes::{ACCEPTORS, Acceptor, Nodes, Rule};
+use crate::nodes::{ACCEPTORS, Nodes, Rule};
+use seen::Seen;
 
 /// The highest ballot of a search. It takes three to need [`Rule::Highest`].
 pub const BALLOTS_SEARCHED: Ballot = 3;
@@ -45,9 +46,13 @@ pub struct Search {
     /// Each state, with the index of its predecessor and the step from there.
     found: Vec<(State, Option<(usize, Step)>)>,
     expanded: usize,
-    seen: BTreeSet<Key>,
+    seen: Seen,
     /// The ballots and bodies of the messages so far. Each one's index is its bit in a [`State`].
     catalogue: Vec<(Ballot, Body)>,
+    /// The bits of the Promises among them.
+    promises: u32,
+    /// The bits of the Accepted messages.
+    votes: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,32 +60,6 @@ struct State {
     nodes: Nodes,
     /// For each acceptor, the messages to and from it.
     sent: [u32; ACCEPTORS],
-}
-
-/// A state without the names of its acceptors: for each its messages, whether each proposer has
-/// counted it, and its memory; then the nodes without those.
-type Key = ([(u32, [bool; 2], Acceptor); ACCEPTORS], Nodes);
-
-impl State {
-    fn key(&self) -> Key {
-        let mut rest = self.nodes;
-        let mut acceptors: [_; ACCEPTORS] = std::array::from_fn(|index| {
-            let counted = rest
-                .proposers
-                .map(|proposer| proposer.replies & 1 << index != 0);
-            (self.sent[index], counted, rest.acceptors[index])
-        });
-        for (left, right) in [(0, 1), (1, 2), (0, 1)] {
-            if acceptors[left] > acceptors[right] {
-                acceptors.swap(left, right);
-            }
-        }
-        rest.acceptors = Default::default();
-        for proposer in &mut rest.proposers {
-            proposer.replies = 0;
-        }
-        (acceptors, rest)
-    }
 }
 
 impl Search {
@@ -91,11 +70,15 @@ impl Search {
             nodes: Nodes::new(without),
             sent: [0; ACCEPTORS],
         };
+        let mut seen = Seen::default();
+        seen.insert(&start);
         Search {
             found: vec![(start, None)],
             expanded: 0,
-            seen: BTreeSet::from([start.key()]),
+            seen,
             catalogue: Vec::new(),
+            promises: 0,
+            votes: 0,
         }
     }
 
@@ -108,16 +91,17 @@ impl Search {
 
     /// Expands at most this many states. Returns the outcome once it is known.
     pub fn advance(&mut self, states: usize) -> Option<Outcome> {
-        let mut sent = Vec::new();
+        let (mut steps, mut sent) = (Vec::new(), Vec::new());
         for _ in 0..states {
             let Some(&(state, _)) = self.found.get(self.expanded) else {
                 return Some(self.outcome(None));
             };
-            for step in self.steps(&state) {
+            self.list_steps(&state, &mut steps);
+            for &step in &steps {
                 let Some(next) = self.after(state, step, &mut sent) else {
                     continue;
                 };
-                if !self.seen.insert(next.key()) {
+                if !self.seen.insert(&next) {
                     continue;
                 }
                 self.found.push((next, Some((self.expanded, step))));
@@ -126,7 +110,7 @@ impl Search {
                 {
                     continue;
                 }
-                let chosen = chosen(self.messages(&next));
+                let chosen = chosen(self.messages(&next, self.votes));
                 if chosen.iter().any(|other| other.value != chosen[0].value) {
                     return Some(self.outcome(Some(self.schedule_of_last())));
                 }
@@ -136,32 +120,34 @@ impl Search {
         None
     }
 
-    fn messages(&self, state: &State) -> impl Iterator<Item = Message> {
-        self.catalogue
-            .iter()
-            .enumerate()
-            .flat_map(move |(bit, &(ballot, body))| {
-                let acceptors =
-                    (0..ACCEPTORS).filter(move |&index| state.sent[index] & 1 << bit != 0);
-                acceptors.map(move |acceptor| Message {
-                    ballot,
-                    acceptor,
-                    body,
-                })
-            })
+    /// The messages in a state's network that have one of these bits.
+    fn messages(&self, state: &State, among: u32) -> impl Iterator<Item = Message> {
+        let [first, second, third] = state.sent;
+        ones((first | second | third) & among).flat_map(move |bit| {
+            let acceptors = (0..ACCEPTORS).filter(move |&index| state.sent[index] & 1 << bit != 0);
+            acceptors.map(move |acceptor| self.message(bit, acceptor))
+        })
     }
 
-    fn steps(&self, state: &State) -> Vec<Step> {
-        let deliveries = self
-            .messages(state)
-            .filter(|message| !matches!(message.body, Body::Accepted(_)));
+    fn message(&self, bit: usize, acceptor: usize) -> Message {
+        let (ballot, body) = self.catalogue[bit];
+        Message {
+            ballot,
+            acceptor,
+            body,
+        }
+    }
+
+    /// Replaces `steps` with those that a state allows.
+    fn list_steps(&self, state: &State, steps: &mut Vec<Step>) {
+        steps.clear();
+        let deliveries = self.messages(state, !self.votes).map(Step::Deliver);
         let proposers =
             (0..2).filter(|&proposer| state.nodes.next_ballot(proposer) <= BALLOTS_SEARCHED);
         deliveries
-            .map(Step::Deliver)
             .chain(proposers.map(Step::Propose))
             .chain((0..ACCEPTORS).map(Step::Restart))
-            .collect()
+            .for_each(|step| steps.push(step));
     }
 
     /// The state after a step; `None` if the step changes no node. `sent` is scratch space.
@@ -179,16 +165,9 @@ impl Search {
         for message in sent {
             next.sent[message.acceptor] |= self.bit(message);
         }
-        for (bit, &(ballot, body)) in self.catalogue.iter().enumerate() {
-            for (acceptor, sent) in next.sent.iter_mut().enumerate() {
-                let is_promise = matches!(body, Body::Promise(_)) && *sent & 1 << bit != 0;
-                if is_promise
-                    && !next.nodes.awaits(Message {
-                        ballot,
-                        acceptor,
-                        body,
-                    })
-                {
+        for (acceptor, sent) in next.sent.iter_mut().enumerate() {
+            for bit in ones(*sent & self.promises) {
+                if !next.nodes.awaits(self.message(bit, acceptor)) {
                     *sent &= !(1 << bit);
                 }
             }
@@ -199,11 +178,18 @@ impl Search {
     fn bit(&mut self, message: &Message) -> u32 {
         let entry = (message.ballot, message.body);
         let known = self.catalogue.iter().position(|other| *other == entry);
-        1 << known.unwrap_or_else(|| {
-            self.catalogue.push(entry);
-            assert!(self.catalogue.len() <= 32, "{:?}", self.catalogue);
-            self.catalogue.len() - 1
-        })
+        if let Some(index) = known {
+            return 1 << index;
+        }
+        assert!(self.catalogue.len() < 32, "{:?}", self.catalogue);
+        let bit = 1 << self.catalogue.len();
+        self.catalogue.push(entry);
+        match message.body {
+            Body::Promise(_) => self.promises |= bit,
+            Body::Accepted(_) => self.votes |= bit,
+            _ => {}
+        }
+        bit
     }
 
     fn schedule_of_last(&self) -> Vec<Step> {
@@ -224,4 +210,13 @@ impl Search {
             counterexample,
         }
     }
+}
+
+/// The positions of the bits that are set, lowest first.
+fn ones(mut bits: u32) -> impl Iterator<Item = usize> {
+    std::iter::from_fn(move || {
+        let lowest = bits.lowest_one()?;
+        bits &= bits - 1;
+        Some(lowest as usize)
+    })
 }

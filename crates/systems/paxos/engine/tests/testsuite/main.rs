@@ -87,6 +87,15 @@ fn no_schedule_chooses_two_values_unless_a_rule_is_missing() {
     assert_eq!(lengths.collect::<Vec<_>>(), [14, 10, 14, 20, 15]);
 }
 
+/// A key that confused two states, or told equal ones apart, would change these counts.
+#[test]
+fn each_state_is_counted_once() {
+    let rules = Rule::SEARCHABLE.iter().copied().map(Some);
+    let searches = [None].into_iter().chain(rules).map(Search::run);
+    let states = Vec::from_iter(searches.map(|outcome| outcome.states));
+    assert_eq!(states, [3285, 2649, 819, 1405, 3178, 22_884]);
+}
+
 #[test]
 fn long_random_runs_choose_one_value_and_proposers_learn_only_that() {
     let mut winners = BTreeSet::new();
