@@ -17,7 +17,7 @@ pub use event::Event;
 pub use run::{Fate, Run};
 pub use words::{ACCEPTOR_NAMES, PROPOSER_NAMES, duel_result, rule_broken, rule_word, spell};
 
-/// The states that one part of `explore` expands, which takes a few milliseconds.
+/// The states that one part of `explore` expands, which takes about a millisecond.
 const STATES_PER_PART: usize = 200;
 /// The ballots of a duel that its film plays one by one.
 const BALLOTS_FILMED: usize = 6;
@@ -29,6 +29,8 @@ pub struct PaxosWorld {
     state: State,
     /// The search that `explore` is in the middle of.
     search: Option<Search>,
+    /// Whether only metrics are read. None of them depends on `explore`.
+    is_narrowed: bool,
 }
 
 /// What a picture can show.
@@ -152,6 +154,7 @@ impl World for PaxosWorld {
             seed,
             state: State::default(),
             search: None,
+            is_narrowed: false,
         }
     }
 
@@ -177,6 +180,7 @@ impl World for PaxosWorld {
     ) -> Result<bool, Refusal> {
         match *command {
             Command::Help(help) => events.push(Event::Help(help.answer())),
+            Command::Explore if self.is_narrowed => {}
             Command::Explore => return Ok(self.explore_part(events, film)),
             Command::Backoff(backoff) => {
                 self.state.backoff = backoff;
@@ -217,6 +221,10 @@ impl World for PaxosWorld {
 
     fn reference() -> lesson::Reference {
         reference::reference()
+    }
+
+    fn narrow_to(&mut self, _metrics: &[&str]) {
+        self.is_narrowed = true;
     }
 
     fn measure(metric: &str, run: &JudgedRun<'_, Self>) -> Option<Measurement> {

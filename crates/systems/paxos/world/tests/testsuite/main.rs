@@ -96,6 +96,22 @@ fn a_search_runs_in_parts() {
     assert!(in_parts::<PaxosWorld>(1, "new", &["explore"]) > 1);
 }
 
+/// An experiment skips the searches.
+#[test]
+fn no_metric_depends_on_a_search() {
+    let script = "propose p1\nrun\nduel";
+    let plain = Judged::<PaxosWorld>::accepted(1, script);
+    let explored = Judged::<PaxosWorld>::accepted(1, &format!("{script}\nexplore"));
+    for metric in PaxosWorld::reference().metrics {
+        assert_eq!(
+            plain.measure(&metric.id),
+            explored.measure(&metric.id),
+            "{}",
+            metric.id
+        );
+    }
+}
+
 #[test]
 fn bad_input_says_what_was_expected() {
     prints("deliver prepair", "did you mean `prepare`");
