@@ -144,8 +144,9 @@ impl Tracker {
             auto_leave,
         } = &self.configuration;
         for id in voters
-            .ids()
+            .incoming
             .iter()
+            .chain(voters.outgoing.iter())
             .chain(learners.iter().copied())
             .chain(learners_next.iter().copied())
         {

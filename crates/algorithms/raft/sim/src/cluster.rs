@@ -9,7 +9,8 @@ use crate::action::Action;
 use crate::event::SimEvent;
 use crate::member::Member;
 use crate::network::{Link, Network};
-use crate::observer::{Observer, Violation};
+use crate::observer::Observer;
+use crate::violation::Violation;
 
 /// The initial settings of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -124,6 +125,26 @@ impl Cluster {
         let node = self.perform(action, &mut see)?;
         self.observer.see(&self.members, node, &see);
         Ok(see)
+    }
+
+    /// Ticks every running node up to `most` times, and stops before a tick that would do more than advance timers.
+    /// Returns the number of ticks, which is 0 while a node has work left or the observer has anything to check.
+    ///
+    /// The result is that of as many [`Action::Tick`]s, without checking the same state after each.
+    pub fn pass_quiet_ticks(&mut self, most: u64) -> u64 {
+        let mut ticks = most;
+        for member in self.members.values() {
+            let Some(node) = member.node() else { continue };
+            ticks = ticks.min(node.quiet_ticks());
+            let is_idle = member.append_work().is_empty() && member.apply_work().is_empty();
+            if ticks == 0 || !is_idle || !self.observer.has_approved(node) {
+                return 0;
+            }
+        }
+        for node in self.members.values_mut().filter_map(Member::node_mut) {
+            (0..ticks).for_each(|_| node.tick());
+        }
+        ticks
     }
 
     /// The violated invariant of Raft, if any.

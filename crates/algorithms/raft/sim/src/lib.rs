@@ -23,6 +23,7 @@ mod network;
 mod observer;
 mod settle;
 mod shorten;
+mod violation;
 
 pub mod random;
 
@@ -31,6 +32,7 @@ pub use cluster::{ActionError, Cluster, Settings};
 pub use event::SimEvent;
 pub use member::{Member, StateMachine};
 pub use network::{Link, Network};
-pub use observer::{Invariant, Observed, Observer, Violation};
+pub use observer::{Observed, Observer};
 pub use settle::Settled;
 pub use shorten::shorten;
+pub use violation::{Invariant, Violation};

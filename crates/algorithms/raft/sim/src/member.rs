@@ -179,15 +179,16 @@ impl Member {
                 index: state.index,
             });
         }
-        let mut messages = Vec::new();
-        for message in ready.messages {
-            match message.to {
-                APPEND_THREAD => self.append_work.push_back(message),
-                APPLY_THREAD => self.apply_work.push_back(message),
-                _ => messages.push(message),
+        let mut messages = ready.messages;
+        if is_async {
+            for message in std::mem::take(&mut messages) {
+                match message.to {
+                    APPEND_THREAD => self.append_work.push_back(message),
+                    APPLY_THREAD => self.apply_work.push_back(message),
+                    _ => messages.push(message),
+                }
             }
-        }
-        if !is_async {
+        } else {
             self.persist(
                 ready.hard_state,
                 ready.snapshot,
@@ -307,11 +308,13 @@ impl Member {
         }
         // A leader sends its current state to a follower that lacks entries: a snapshot from before the follower joined
         // would not list it as a member.
-        let snapshot = Arc::new(self.machine.snapshot());
-        self.node_mut()
-            .expect("it is up")
-            .storage_mut()
-            .offer(snapshot);
+        if !self.machine.is_saved_in(self.storage().outgoing()) {
+            let snapshot = Arc::new(self.machine.snapshot());
+            self.node_mut()
+                .expect("it is up")
+                .storage_mut()
+                .offer(snapshot);
+        }
     }
 
     /// Applies a membership change. An invalid one has no effect, on every node alike.
@@ -406,6 +409,13 @@ impl StateMachine {
             value,
             conf_state: conf_state.clone(),
         }
+    }
+
+    /// Whether [`StateMachine::snapshot`] would return this one.
+    fn is_saved_in(&self, snapshot: &Snapshot) -> bool {
+        (snapshot.index, snapshot.term) == (self.index, self.term)
+            && snapshot.conf_state == self.conf_state
+            && snapshot.data.strip_prefix(&self.digest.to_le_bytes()) == Some(&self.value[..])
     }
 
     /// The bytes of a snapshot are the digest, then the value.

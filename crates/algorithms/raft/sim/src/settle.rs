@@ -6,7 +6,7 @@ use raft::{NodeId, Transition};
 use crate::action::Action;
 use crate::cluster::Cluster;
 use crate::network::Link;
-use crate::observer::{Invariant, Violation};
+use crate::violation::{Invariant, Violation};
 
 /// How a cluster ended up after all faults ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -22,11 +22,40 @@ impl Log {
         bytes_max: u64,
         into: &mut Vec<Entry>,
     ) -> Result<(), LogError> {
+        let (stable, unstable) = self.parts(low, high)?;
+        if bytes_max == u64::MAX {
+            into.reserve(stable.len() + unstable.len());
+            into.extend_from_slice(stable);
+            into.extend_from_slice(unstable);
+            return Ok(());
+        }
+        let mut bytes = 0;
+        let fits = |entry: &&Entry| {
+            let is_first = bytes == 0;
+            bytes += entry.size();
+            is_first || bytes <= bytes_max
+        };
+        into.extend(stable.iter().chain(unstable).take_while(fits).cloned());
+        Ok(())
+    }
+
+    /// The entries from `low` to the end, without copying them.
+    ///
+    /// # Errors
+    /// If `low` is compacted.
+    pub fn iter_from(&self, low: Index) -> Result<impl Iterator<Item = &Entry>, LogError> {
+        let (stable, unstable) = self.parts(low, self.last_index() + 1)?;
+        Ok(stable.iter().chain(unstable))
+    }
+
+    /// The stable and the unstable entries in `low..high`.
+    #[inline]
+    fn parts(&self, low: Index, high: Index) -> Result<(&[Entry], &[Entry]), LogError> {
         if low < self.first_index() {
             return Err(LogError::Compacted);
         }
         if low >= high {
-            return Ok(());
+            return Ok((&[], &[]));
         }
         assert!(
             high <= self.last_index() + 1,
@@ -44,20 +73,7 @@ impl Log {
         } else {
             &[]
         };
-        if bytes_max == u64::MAX {
-            into.reserve(stable.len() + unstable.len());
-            into.extend_from_slice(stable);
-            into.extend_from_slice(unstable);
-            return Ok(());
-        }
-        let mut bytes = 0;
-        let fits = |entry: &&Entry| {
-            let is_first = bytes == 0;
-            bytes += entry.size();
-            is_first || bytes <= bytes_max
-        };
-        into.extend(stable.iter().chain(unstable).take_while(fits).cloned());
-        Ok(())
+        Ok((stable, unstable))
     }
 
     /// Entries on disk. With a rule off, some expected ones may be missing.

@@ -22,6 +22,25 @@ impl Node {
         }
     }
 
+    /// How many of the next ticks would only advance the timers. 0 while the node has a `Ready` or events to hand out.
+    #[must_use]
+    pub fn quiet_ticks(&self) -> u64 {
+        if self.has_ready() || !self.events.is_empty() {
+            return 0;
+        }
+        let before = |timeout: u64, elapsed: u64| timeout.saturating_sub(elapsed + 1);
+        match self.role {
+            Role::Leader => before(self.config.election_timeout_ticks, self.election_elapsed).min(
+                before(self.config.heartbeat_timeout_ticks, self.heartbeat_elapsed),
+            ),
+            // Its timeout has passed without an effect.
+            _ if self.election_elapsed >= self.randomized_timeout && !self.is_promotable() => {
+                u64::MAX
+            }
+            _ => before(self.randomized_timeout, self.election_elapsed),
+        }
+    }
+
     #[inline]
     fn tick_leader(&mut self) {
         self.heartbeat_elapsed += 1;

@@ -3,4 +3,5 @@
 mod actions;
 mod browser;
 mod rules;
+mod silent_ticks;
 mod simulation;

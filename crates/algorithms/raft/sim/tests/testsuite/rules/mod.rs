@@ -3,7 +3,7 @@
 //! A test that cannot fail shows nothing: this table tests the observer, the schedules and the scenarios.
 
 mod cases;
-mod scene;
+pub(crate) mod scene;
 
 use cases::Verdict;
 use raft::Rules;
