@@ -48,6 +48,22 @@ impl RaftWorld {
         happenings: Vec<SimEvent>,
         events: &mut Vec<Event>,
     ) {
+        self.record_action(action, happenings, events);
+        self.work(false, events);
+    }
+
+    /// Applies an action on a message in flight and records its events. The caller runs the work that it causes.
+    pub(super) fn move_message(&mut self, action: &Action, events: &mut Vec<Event>) {
+        let happenings = self.cluster.apply(action).expect("it is in flight");
+        self.record_action(action, happenings, events);
+    }
+
+    fn record_action(
+        &mut self,
+        action: &Action,
+        happenings: Vec<SimEvent>,
+        events: &mut Vec<Event>,
+    ) {
         if let Action::Deliver(link, at) | Action::Drop(link, at) = *action {
             let numbers = self.sent.get_mut(&link).expect("it was in flight");
             numbers.remove(at);
@@ -56,7 +72,6 @@ impl RaftWorld {
             }
         }
         self.record_events(happenings, events);
-        self.work(false, events);
     }
 
     /// Runs all pending node work that the storage mode makes automatic, and the manual work too if `by_hand_too`.
@@ -122,13 +137,10 @@ impl RaftWorld {
             let sent = just_sent.take();
             self.note_leadership(&happening);
             self.note_overwrite(&happening);
-            events.push(if is_redundant(&happening, rest.peek()) {
-                Event::Passed(happening.clone())
-            } else {
-                Event::Happened(happening.clone())
-            });
+            // It goes before the responses that it causes.
+            let place = events.len();
             match happening {
-                SimEvent::Sent(message) => {
+                SimEvent::Sent(ref message) => {
                     let link = Link {
                         from: message.from,
                         to: message.to,
@@ -137,7 +149,7 @@ impl RaftWorld {
                     just_sent = Some(link);
                 }
                 SimEvent::Lost(_) => {
-                    // Either it was just sent on a cut link, or it was dropped, which `process_effects` has already
+                    // Either it was just sent on a cut link, or it was dropped, which `record_action` has already
                     // recorded.
                     if let Some(link) = sent {
                         let numbers = self.sent.get_mut(&link).expect("it was just sent");
@@ -147,7 +159,7 @@ impl RaftWorld {
                         }
                     }
                 }
-                SimEvent::Applied(node, entry) => self.applied(node, &entry, events),
+                SimEvent::Applied(node, ref entry) => self.applied(node, entry, events),
                 SimEvent::Installed(node, index) => {
                     // A snapshot holds a state that some node has applied, and all nodes apply the same entries.
                     let mut known = self.machines.range((index, 0)..=(index, Term::MAX));
@@ -176,6 +188,12 @@ impl RaftWorld {
                 }
                 _ => {}
             }
+            let event = if is_redundant(&happening, rest.peek()) {
+                Event::Passed(happening)
+            } else {
+                Event::Happened(happening)
+            };
+            events.insert(place, event);
         }
     }
 

@@ -64,16 +64,18 @@ impl RaftWorld {
                 if message.from == leader && message.kind == MessageKind::Heartbeat)
         };
         // A leader that is alone, or that steps down, sends none.
-        let has_sent = (0..interval).any(|_| {
+        let mut has_sent = false;
+        while !has_sent && self.clock < began + interval {
             let start = events.len();
-            self.run_one_without(Some(leader), events, film);
-            events[start..].iter().any(is_heartbeat)
-        });
+            self.run_towards(began + interval, Some(leader), events, film);
+            has_sent = events[start..].iter().any(is_heartbeat);
+        }
         let seed = self.setup.seed.unwrap_or(self.seed);
         let mut random = Random::new(raft::fingerprint(&(seed, self.sent_count, self.clock)));
         let ago = has_sent.then(|| random.below(interval));
-        for _ in 0..ago.unwrap_or(0) {
-            self.run_one_without(Some(leader), events, film);
+        let end = self.clock + ago.unwrap_or(0);
+        while self.clock < end {
+            self.run_towards(end, Some(leader), events, film);
         }
         let ticks = self.clock - began;
         events.push(Event::LastHeartbeat { leader, ago, ticks });
@@ -89,7 +91,10 @@ impl RaftWorld {
     ) -> bool {
         let end = began + AWAIT_TICKS_MAX.min(AWAIT_TIMEOUTS_MAX * self.setup.election);
         for _ in 0..TICKS_PER_PART {
-            if self.working_leader().is_some() || self.clock == end || !self.run_one(events, film) {
+            if self.working_leader().is_some()
+                || self.clock == end
+                || !self.run_towards(end, None, events, film)
+            {
                 events.push(Event::Awaited {
                     leader: self.working_leader(),
                     ticks: self.clock - began,

@@ -22,7 +22,8 @@ pub(super) const SETTLE_TIMEOUTS: u64 = 5;
 /// `tick` is refused while this many messages are in flight.
 pub(super) const IN_FLIGHT_MAX: usize = 20_000;
 
-/// The ticks in one part of `run`: a few milliseconds of work with nine nodes.
+/// The ticks in one part of `run`: a few milliseconds of work with nine nodes. A part of `run until leader` does not count
+/// its quiet ticks.
 pub(super) const TICKS_PER_PART: u64 = 10;
 
 impl RaftWorld {
@@ -94,8 +95,10 @@ impl RaftWorld {
     ) -> bool {
         // A wave consists of the messages that were in flight when it began.
         let (mut start, mut last_of_wave) = (events.len(), self.sent_count);
+        // After the first round, only the latest receiver can have work.
+        let mut busy = 1..=self.setup.nodes;
         for _ in 0..DELIVERIES_MAX {
-            self.work(by_hand_too, events);
+            self.work_on(busy, by_hand_too, events);
             let link = next(self);
             if film.is_recording() && link.is_none_or(|it| self.sent[&it][0].number > last_of_wave)
             {
@@ -105,8 +108,9 @@ impl RaftWorld {
             let Some(link) = link else {
                 return true;
             };
-            self.act(&Command::Show, &Action::Deliver(link, 0), events)
-                .expect("what can arrive arrives");
+            self.move_message(&Action::Deliver(link, 0), events);
+            busy = link.to..=link.to;
+            self.work_on(busy.clone(), false, events);
         }
         events.push(Event::Endless(DELIVERIES_MAX));
         false
@@ -128,21 +132,50 @@ impl RaftWorld {
     }
 
     pub(super) fn run(&mut self, ticks: u64, events: &mut Vec<Event>, film: &mut Film<Self>) {
-        for _ in 0..ticks {
-            if !self.run_one(events, film) {
-                return;
-            }
+        let end = self.clock + ticks;
+        while self.clock < end && self.run_towards(end, None, events, film) {}
+    }
+
+    /// Passes the quiet ticks, in which no timeout expires and no message moves, and then runs one more like
+    /// [`RaftWorld::run_one_without`]. The clock must be before `end`, and goes no further.
+    pub(super) fn run_towards(
+        &mut self,
+        end: u64,
+        ignored: Option<NodeId>,
+        events: &mut Vec<Event>,
+        film: &mut Film<Self>,
+    ) -> bool {
+        let next = self.next_move(ignored).map_or(end, |due| due.min(end));
+        let quiet = self
+            .cluster
+            .pass_quiet_ticks(next.saturating_sub(self.clock + 1));
+        self.clock += quiet;
+        if quiet > 0 && self.working_leader().is_none() {
+            self.leaderless_ticks += quiet;
         }
+        self.run_one_without(ignored, events, film)
+    }
+
+    /// The earliest tick at which a message in flight is due, or is dropped because its receiver is down.
+    fn next_move(&self, ignored: Option<NodeId>) -> Option<u64> {
+        let moves = self.sent.iter().filter_map(|(&link, queue)| {
+            if self.cluster.node(link.to).is_none() {
+                return Some(self.clock + 1);
+            }
+            let arrives = !self.cluster.network().is_cut(link) && ignored != Some(link.to);
+            arrives.then(|| queue[0].due)
+        });
+        moves.min()
     }
 
     /// Ticks all nodes once, and delivers every message that is or becomes due, without printing network events.
     /// Returns `false` if `DELIVERIES_MAX` is reached.
-    pub(super) fn run_one(&mut self, events: &mut Vec<Event>, film: &mut Film<Self>) -> bool {
+    fn run_one(&mut self, events: &mut Vec<Event>, film: &mut Film<Self>) -> bool {
         self.run_one_without(None, events, film)
     }
 
     /// Like [`RaftWorld::run_one`], and delivers nothing to `ignored`.
-    pub(super) fn run_one_without(
+    fn run_one_without(
         &mut self,
         ignored: Option<NodeId>,
         events: &mut Vec<Event>,
@@ -164,18 +197,17 @@ impl RaftWorld {
         self.offer_wave(events, start, film);
         let is_quiet = self.deliver_until_quiet(true, &|it| it.first_due(ignored), events, film);
         self.drop_messages_to_crashed_nodes();
-        let seen = events.split_off(start);
-        events.extend(seen.into_iter().map(hide_network_event));
+        events[start..].iter_mut().for_each(hide_network_event);
         is_quiet
     }
 
     fn drop_messages_to_crashed_nodes(&mut self) {
         let dead = |link: &&Link| self.cluster.node(link.to).is_none();
         let links: Vec<_> = self.sent.keys().filter(dead).copied().collect();
+        let mut unreported = Vec::new();
         for link in links {
             while self.sent.contains_key(&link) {
-                self.act(&Command::Show, &Action::Drop(link, 0), &mut Vec::new())
-                    .expect("what is in flight can be lost");
+                self.move_message(&Action::Drop(link, 0), &mut unreported);
             }
         }
     }
@@ -276,11 +308,12 @@ impl RaftWorld {
 }
 
 /// Marks a network event as not printed, because a long run has too many.
-fn hide_network_event(event: Event) -> Event {
-    match event {
-        Event::Happened(
-            happening @ (SimEvent::Sent(_) | SimEvent::Delivered(_) | SimEvent::Lost(_)),
-        ) => Event::Passed(happening),
-        event => event,
+fn hide_network_event(event: &mut Event) {
+    if let Event::Happened(
+        happening @ (SimEvent::Sent(_) | SimEvent::Delivered(_) | SimEvent::Lost(_)),
+    ) = event
+    {
+        // The placeholder is dropped at once.
+        *event = Event::Passed(std::mem::replace(happening, SimEvent::Started(0)));
     }
 }

@@ -120,8 +120,12 @@ fn downtime_has_a_value_only_while_a_leader_reaches_a_majority() {
 
 #[test]
 fn waiting_for_a_leader_in_parts_is_the_same_wait() {
-    let parts = in_parts::<RaftWorld>(1, &start(40, 40, 1), &["crash leader", "run until leader"]);
-    assert!(parts > 3, "{parts}");
+    // A part passes any number of quiet ticks, so only split votes make many parts.
+    for (spread, latency, least) in [(40, 1, 2), (5, 7, 4), (1, 1, 4)] {
+        let start = start(40, spread, latency);
+        let parts = in_parts::<RaftWorld>(1, &start, &["crash leader", "run until leader"]);
+        assert!(parts >= least, "spread {spread}: {parts}");
+    }
 }
 
 #[test]

@@ -89,3 +89,45 @@ cluster of 4 voters=3 leader=2
         );
     }
 }
+
+/// A long `run` passes quiet ticks at once, and `run 1` never does.
+#[test]
+fn a_long_run_equals_single_ticks() {
+    let options = [
+        "latency=0..9",
+        "latency=3 storage=ready checkquorum=on",
+        "voters=3 storage=threads prevote=on",
+    ];
+    let faults = [
+        "show",
+        "propose 1 x",
+        "partition 1->2",
+        "crash 2",
+        "crash 1",
+        "restart 2",
+        "heal",
+    ];
+    for seed in test_kit::seeds(12) {
+        let options = options[seed as usize % options.len()];
+        let mut fast = RaftWorld::new(seed);
+        run_accepted(
+            &mut fast,
+            &[&format!(
+                "start 5 leader=1 election=30 spread=4 heartbeat=12 {options}"
+            )],
+        );
+        let mut plain = fast.clone();
+        for fault in faults {
+            let apply =
+                |world: &mut RaftWorld, line: &str| world.apply(&line.parse().unwrap()).unwrap();
+            assert_eq!(apply(&mut fast, fault), apply(&mut plain, fault));
+            let one_by_one = Vec::from_iter((0..70).flat_map(|_| apply(&mut plain, "run 1")));
+            assert_eq!(
+                apply(&mut fast, "run 70"),
+                one_by_one,
+                "seed {seed}: {fault}"
+            );
+            assert!(fast == plain, "seed {seed}: {fault}");
+        }
+    }
+}
