@@ -9,11 +9,13 @@
 //! - A Promise that its proposer no longer awaits is removed.
 //! - States that differ only in the names of the acceptors count as one.
 
-mod seen;
+mod key;
+
+use std::collections::BTreeSet;
 
 use crate::message::{Ballot, Body, Message, chosen};
 use crate::nodes::{ACCEPTORS, Nodes, Rule};
-use seen::Seen;
+use key::{Key, key};
 
 /// The highest ballot of a search. It takes three to need [`Rule::Highest`].
 pub const BALLOTS_SEARCHED: Ballot = 3;
@@ -46,7 +48,7 @@ pub struct Search {
     /// Each state, with the index of its predecessor and the step from there.
     found: Vec<(State, Option<(usize, Step)>)>,
     expanded: usize,
-    seen: Seen,
+    seen: BTreeSet<Key>,
     /// The ballots and bodies of the messages so far. Each one's index is its bit in a [`State`].
     catalogue: Vec<(Ballot, Body)>,
     /// The bits of the Promises among them.
@@ -70,12 +72,10 @@ impl Search {
             nodes: Nodes::new(without),
             sent: [0; ACCEPTORS],
         };
-        let mut seen = Seen::default();
-        seen.insert(&start);
         Search {
             found: vec![(start, None)],
             expanded: 0,
-            seen,
+            seen: BTreeSet::from([key(&start)]),
             catalogue: Vec::new(),
             promises: 0,
             votes: 0,
@@ -101,7 +101,7 @@ impl Search {
                 let Some(next) = self.after(state, step, &mut sent) else {
                     continue;
                 };
-                if !self.seen.insert(&next) {
+                if !self.seen.insert(key(&next)) {
                     continue;
                 }
                 self.found.push((next, Some((self.expanded, step))));

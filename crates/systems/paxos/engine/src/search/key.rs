@@ -1,4 +1,4 @@
-//! The states that a search has seen, in a hash table with linear probing.
+//! The key by which a search knows a state again. It is a few words, because comparing keys takes much of a search.
 
 use crate::message::Proposal;
 use crate::nodes::{ACCEPTORS, Acceptor, Phase, Proposer};
@@ -6,55 +6,9 @@ use crate::nodes::{ACCEPTORS, Acceptor, Phase, Proposer};
 use super::State;
 
 /// A state without the names of its acceptors: a word for each, sorted, and one for the proposers.
-type Key = [u64; ACCEPTORS + 1];
+pub(super) type Key = [u64; ACCEPTORS + 1];
 
-/// A set of states, in which those that differ only in the names of the acceptors count as one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Seen {
-    keys: Vec<Key>,
-    /// Indexes into `keys`, or [`FREE`]. The length is a power of two, and at least half are free.
-    slots: Vec<u32>,
-}
-
-const FREE: u32 = u32::MAX;
-
-impl Seen {
-    /// Adds a state, and returns whether it is new.
-    pub(super) fn insert(&mut self, state: &State) -> bool {
-        if 2 * self.keys.len() >= self.slots.len() {
-            self.grow();
-        }
-        let key = key(state);
-        let slot = self.slot_of(&key);
-        let is_new = self.slots[slot] == FREE;
-        if is_new {
-            self.slots[slot] = self.keys.len() as u32;
-            self.keys.push(key);
-        }
-        is_new
-    }
-
-    /// The slot that has this key, or else the free one in which it belongs.
-    fn slot_of(&self, key: &Key) -> usize {
-        let hash = key.iter().fold(0, |hash, word| hashes::mix(hash ^ word));
-        let mask = self.slots.len() - 1;
-        let mut slot = hash as usize & mask;
-        while self.slots[slot] != FREE && self.keys[self.slots[slot] as usize] != *key {
-            slot = (slot + 1) & mask;
-        }
-        slot
-    }
-
-    fn grow(&mut self) {
-        self.slots = vec![FREE; (2 * self.slots.len()).max(1024)];
-        for (index, key) in self.keys.iter().enumerate() {
-            let slot = self.slot_of(key);
-            self.slots[slot] = index as u32;
-        }
-    }
-}
-
-fn key(state: &State) -> Key {
+pub(super) fn key(state: &State) -> Key {
     let [first, second] = state.nodes.proposers;
     let mut key = [pack_proposer(first) << 32 | pack_proposer(second); ACCEPTORS + 1];
     for (index, &Acceptor { promised, accepted }) in state.nodes.acceptors.iter().enumerate() {
