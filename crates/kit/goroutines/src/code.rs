@@ -1,5 +1,6 @@
 //! The bytecode: instructions for a stack machine, a list for each function.
 
+use std::cell::OnceCell;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -7,7 +8,8 @@ use std::rc::Rc;
 
 use crate::Value;
 use crate::debug::DebugInfo;
-use crate::machine::Shortcut;
+use crate::digest::Ignored;
+use crate::machine::Block;
 use crate::types::{Numeric, Type};
 
 /// The first heap address. Lower addresses belong to named variables.
@@ -21,8 +23,8 @@ pub(crate) struct Code {
     pub slots: usize,
     /// The instructions, each with its line. Library code has line 0, and counts as the line that called it.
     pub instructions: Vec<(Instruction, u32)>,
-    /// One for each instruction, once the program is complete.
-    pub shortcuts: Vec<Shortcut>,
+    /// For each instruction, its translation and that of the following ones, once a process has run from there.
+    pub translations: Ignored<Vec<OnceCell<Block>>>,
     /// Where a panic continues: at the deferred calls, which are followed by the return.
     pub epilogue: usize,
     /// Whether this is a library function or a generated wrapper, rather than user code.

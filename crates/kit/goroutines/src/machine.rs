@@ -10,6 +10,7 @@ use crate::{Effect, Limit, Program, STEPS_MAX, Value};
 mod access;
 mod arithmetic;
 mod assumptions;
+mod block;
 mod budget;
 mod channel;
 mod clock;
@@ -36,16 +37,17 @@ mod race;
 mod reflect;
 mod schedule;
 mod services;
-mod shortcut;
 mod stack;
 mod sync;
 mod trailing;
 mod unicode;
 mod unwind;
+mod values;
 mod vector_clock;
 mod view;
 
 pub use assumptions::Assumptions;
+pub(crate) use block::Block;
 pub use channel::ChannelView;
 pub use channel::{ChannelRole, Intent};
 use fault::{ExecResult, Fault};
@@ -54,7 +56,6 @@ pub(crate) use memory::CELLS_MAX;
 pub use outcome::Outcome;
 pub(crate) use race::RACES_MAX;
 pub use race::Race;
-pub(crate) use shortcut::Shortcut;
 pub use view::{GoroutineView, Leak, Snapshot, Status};
 
 /// The program with all its goroutines, between two steps.
@@ -130,7 +131,7 @@ struct Goroutine {
     /// The call stack. Empty once the goroutine has returned.
     frames: Vec<Frame>,
     /// The slots and the operands of each call.
-    stack: Vec<Value>,
+    stack: values::Stack,
     wait: Wait,
     /// The channel of each case of the `select` in which it is blocked, and whether the case sends.
     cases: Vec<(Option<usize>, bool)>,

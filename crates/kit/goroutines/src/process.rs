@@ -98,7 +98,7 @@ impl<'p> Process<'p> {
     /// Sets the clock, which never goes backwards, fires the timers that are due, and runs until the host is needed.
     /// Unless it is idle, busy or has ended, call this again with the same time.
     pub fn run(&mut self, now: i64) -> Stop {
-        self.machine.run_hosted(now)
+        self.machine.run_hosted(now, None)
     }
 
     /// Gives the results of `host.Call` to the task that waits for them. Does nothing if it is not waiting.

@@ -7,7 +7,6 @@ use super::{Compiler, Context, Entity, Hook, Location, Program, START};
 use crate::code::{Code, Instruction, Storage};
 use crate::error::CompileResult;
 use crate::library::third_party::is_id_library;
-use crate::machine::Shortcut;
 use crate::module::Lines;
 use crate::syntax::Declaration;
 use crate::types::{Kind, Signature, Type};
@@ -61,7 +60,8 @@ impl<'a> Compiler<'a> {
         self.debug(Hook::Program);
         let mut output = std::mem::take(&mut self.output);
         for code in &mut output.functions {
-            code.shortcuts = Shortcut::all_of(&code.instructions);
+            code.translations
+                .resize_with(code.instructions.len(), Default::default);
         }
         let mut program = Program {
             functions: output.functions,

@@ -117,8 +117,15 @@ impl Machine<'_> {
         Ok(())
     }
 
+    pub(super) fn sweep_stacks(&mut self) {
+        for goroutine in &mut self.state.goroutines {
+            goroutine.stack.sweep();
+        }
+    }
+
     /// The size of everything that has been allocated, and of the strings and stacks that are in use.
     fn measure(&mut self) -> usize {
+        self.sweep_stacks();
         let (state, mut meter) = (&self.state, SizeCounter::default());
         let memory = &state.memory;
         meter.bytes = CELL_BYTES

@@ -121,7 +121,7 @@ impl Marker<'_> {
         (0..collector.globals.0).for_each(|it| self.mark(Table::Variables, it));
         (0..collector.globals.1).for_each(|it| self.mark(Table::Objects, it));
         for goroutine in &state.goroutines {
-            self.values(&goroutine.stack);
+            self.values(&*goroutine.stack);
             for frame in &goroutine.frames {
                 self.add(3 * CELL_BYTES);
                 self.values(frame.deferred.iter().flat_map(|it| &it.1));
@@ -194,6 +194,7 @@ impl Machine<'_> {
 
     /// Returns whether what is left fits the budget.
     pub(crate) fn collect(&mut self) -> bool {
+        self.sweep_stacks();
         // Their addresses may be reused.
         self.state.trailing = Default::default();
         let (state, memory) = (&self.state, &self.state.memory);

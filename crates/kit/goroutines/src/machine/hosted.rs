@@ -9,12 +9,14 @@ use std::rc::Rc;
 use super::detector::SyncPoint;
 use super::lanes::Lanes;
 use super::memory::CELL_BYTES;
-use super::{ExecResult, Fault, Machine, State, Wait, operands};
+use super::{ExecResult, Fault, Machine, State, Wait};
 use crate::digest::random;
+use crate::inspect::Answers;
 use crate::library::third_party::CLOCK_OFFSET;
 use crate::{Cause, Ending, ProcessOptions, Program, Request, Stop, Value};
 
 mod accounts;
+mod answers;
 mod delays;
 mod dispatch;
 mod fast_path;
@@ -166,12 +168,12 @@ impl<'p> Machine<'p> {
         &mut self.host().tasks[goroutine]
     }
 
-    pub(crate) fn run_hosted(&mut self, now: i64) -> Stop {
+    pub(crate) fn run_hosted(&mut self, now: i64, mut answers: Option<&mut Answers<'_>>) -> Stop {
         self.set_clock(now);
         loop {
             match self.next_turn() {
                 Ok(me) if self.hold_of(me).is_some() => self.take_held_turn(me),
-                Ok(me) => self.take_turn(me),
+                Ok(me) => self.take_turn(me, answers.as_deref_mut()),
                 Err(stop) => return stop,
             }
         }
@@ -312,8 +314,7 @@ impl<'p> Machine<'p> {
                 false => Vec::new(),
             },
         };
-        let stack = &mut self.state.goroutines[me].stack;
-        (0..6).for_each(|_| operands::pop(stack));
+        self.state.goroutines[me].stack.discard(6);
         self.meet_host(me, true);
         self.state.run.has_progressed = true;
         if blocks {

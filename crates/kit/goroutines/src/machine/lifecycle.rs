@@ -23,7 +23,7 @@ impl Machine<'_> {
         }
         let goroutine = Goroutine {
             frames,
-            stack: call,
+            stack: call.into(),
             started: Ignored(line),
             ..Goroutine::default()
         };

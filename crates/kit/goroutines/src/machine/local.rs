@@ -82,7 +82,7 @@ impl Machine<'_> {
                     if !top.is_true() {
                         next = *target;
                     }
-                    operands::pop(stack);
+                    stack.discard(1);
                 }
                 (Instruction::Load(kind, may_change), Some(top @ Value::Address(_))) => {
                     let address = top.address();
@@ -269,7 +269,7 @@ impl Machine<'_> {
             Instruction::StartMeter => self.push(me, Value::Empty),
             Instruction::StopMeter { depth, .. } => {
                 let stack = &mut self.state.goroutines[me].stack;
-                stack.remove(stack.len() - 1 - depth);
+                stack.collapse(stack.len() - 1 - depth, *depth);
             }
             Instruction::NoteRead(_) => {}
             Instruction::Recover => self.recover(me),
@@ -298,7 +298,7 @@ impl Machine<'_> {
             return Err(Limit::CallDepth.into());
         }
         let base = stack.len() - arguments;
-        stack.resize(base + code.slots, Value::Empty);
+        stack.pad(base + code.slots);
         for (slot, address) in captured.iter() {
             stack[base + slot] = Value::Address(*address);
         }
@@ -316,7 +316,7 @@ impl Machine<'_> {
     pub(super) fn leave(&mut self, me: usize, kept: usize) -> Frame {
         let Goroutine { frames, stack, .. } = &mut self.state.goroutines[me];
         let frame = frames.pop().expect("it is not over");
-        stack.drain(frame.base - 1..stack.len() - kept);
+        stack.collapse(frame.base - 1, kept);
         frame
     }
 

@@ -5,6 +5,7 @@
 
 use super::arithmetic::{convert, integers};
 use super::collection::length;
+use super::values::Stack;
 use crate::Value;
 use crate::code::{Collection, Instruction};
 use crate::value::Slice;
@@ -14,24 +15,20 @@ use crate::value::Slice;
 #[inline(always)]
 pub(super) fn try_execute(
     instruction: &Instruction,
-    stack: &mut Vec<Value>,
+    stack: &mut Stack,
     base: usize,
 ) -> Option<usize> {
     // Runs that were stored depend on these amounts, which decide when a goroutine is preempted.
     let mut work = 1;
     match (instruction, &mut stack[..]) {
-        (Instruction::Constant(value), _) => match *value {
-            Value::Int(number) => push_with(stack, || Value::Int(number)),
-            Value::Address(address) => push_with(stack, || Value::Address(address)),
-            _ => stack.push(value.clone()),
-        },
+        (Instruction::Constant(value), _) => assign(stack.push_place(), value),
         (Instruction::Local(slot), _) => push_copy(stack, base + slot),
         (Instruction::Duplicate, _) => push_copy(stack, stack.len() - 1),
         (Instruction::SetLocal(slot), [slots @ .., top]) => {
             transfer(&mut slots[base + slot], top);
-            pop(stack);
+            stack.discard(1);
         }
-        (Instruction::Drop, _) => pop(stack),
+        (Instruction::Drop, _) => stack.discard(1),
         (Instruction::Swap, [.., below, top]) => std::mem::swap(below, top),
         (Instruction::Not, [.., Value::Bool(truth)]) => *truth = !*truth,
         (Instruction::Binary(operator, numeric), [.., left, Value::Int(right)]) => {
@@ -39,7 +36,7 @@ pub(super) fn try_execute(
                 return None;
             };
             overwrite(left, integers(*operator, *numeric, number, *right)?);
-            pop(stack);
+            stack.discard(1);
         }
         (Instruction::Convert { from, to, depth }, values) => {
             let value = &mut values[values.len() - 1 - depth];
@@ -50,8 +47,7 @@ pub(super) fn try_execute(
         }
         (Instruction::Collection(Collection::Length), [.., top]) => {
             let length = length(top) as i64;
-            clear(top);
-            overwrite(top, Value::Int(length));
+            put(top, Value::Int(length));
             work = 3;
         }
         (Instruction::Collection(Collection::Index(cells)), [.., of, Value::Int(index)]) => {
@@ -62,7 +58,7 @@ pub(super) fn try_execute(
                 }
                 _ => *of = Value::Int((*of.bytes().get(index)?).into()),
             }
-            pop(stack);
+            stack.discard(1);
             work = 3;
         }
         _ => return None,
@@ -81,30 +77,47 @@ fn owns_nothing(value: &Value) -> bool {
 
 /// Makes a place own nothing.
 #[inline(always)]
-pub(super) fn clear(place: &mut Value) {
-    if !owns_nothing(place) {
+fn clear(place: &mut Value) {
+    /// Inlined, this would be most of the hot loops' code.
+    #[cold]
+    #[inline(never)]
+    fn release(place: &mut Value) {
         *place = Value::Empty;
+    }
+    if !owns_nothing(place) {
+        release(place);
     }
 }
 
 /// Writes to a place that owns nothing.
 #[inline(always)]
-pub(super) fn overwrite(place: &mut Value, value: Value) {
+fn overwrite(place: &mut Value, value: Value) {
     std::mem::forget(std::mem::replace(place, value));
+}
+
+/// An assignment that calls no destructor for the frequent values.
+#[inline(always)]
+pub(super) fn put(place: &mut Value, value: Value) {
+    clear(place);
+    overwrite(place, value);
 }
 
 /// `clone_from`.
 #[inline(always)]
 pub(super) fn assign(place: &mut Value, value: &Value) {
     clear(place);
-    // The hint keeps integers out of the jump table.
+    // The hints keep integers and addresses out of the jump table.
     if let Value::Int(number) = *value {
         return overwrite(place, Value::Int(number));
     }
     std::hint::cold_path();
+    if let Value::Address(address) = *value {
+        return overwrite(place, Value::Address(address));
+    }
+    std::hint::cold_path();
     match *value {
+        Value::Nil => overwrite(place, Value::Nil),
         Value::Bool(truth) => overwrite(place, Value::Bool(truth)),
-        Value::Address(address) => overwrite(place, Value::Address(address)),
         Value::Text(ref text) => overwrite(place, Value::Text(text.clone())),
         Value::Function(number, ref captured) => {
             overwrite(place, Value::Function(number, captured.clone()));
@@ -136,34 +149,10 @@ pub(super) fn transfer(place: &mut Value, value: &mut Value) {
     }
 }
 
-/// `Vec::push` builds its value in memory before it checks for room, and then moves it.
 #[inline(always)]
-pub(super) fn push_with(stack: &mut Vec<Value>, make: impl FnOnce() -> Value) {
-    #[cold]
-    #[inline(never)]
-    fn push_to_full(stack: &mut Vec<Value>, value: Value) {
-        stack.push(value);
-    }
-    if stack.len() == stack.capacity() {
-        push_to_full(stack, make());
-    } else {
-        stack.push(make());
-    }
-}
-
-#[inline(always)]
-fn push_copy(stack: &mut Vec<Value>, at: usize) {
-    push_with(stack, || Value::Empty);
+fn push_copy(stack: &mut Stack, at: usize) {
+    stack.push_place();
     if let [below @ .., top] = &mut stack[..] {
         assign(top, &below[at]);
-    }
-}
-
-#[inline(always)]
-pub(super) fn pop(stack: &mut Vec<Value>) {
-    if stack.last().is_some_and(owns_nothing) {
-        std::mem::forget(stack.pop());
-    } else {
-        stack.pop();
     }
 }

@@ -55,15 +55,11 @@ impl<'p> Machine<'p> {
     }
 
     pub(super) fn pop(&mut self, goroutine: usize) -> Value {
-        self.state.goroutines[goroutine]
-            .stack
-            .pop()
-            .expect("the compiler counts the operands")
+        self.state.goroutines[goroutine].stack.pop()
     }
 
     pub(super) fn pop_many(&mut self, goroutine: usize, count: usize) -> Vec<Value> {
-        let stack = &mut self.state.goroutines[goroutine].stack;
-        stack.split_off(stack.len() - count)
+        self.state.goroutines[goroutine].stack.pop_many(count)
     }
 
     /// The value at this depth of the stack.

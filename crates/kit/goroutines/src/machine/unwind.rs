@@ -154,11 +154,11 @@ impl Machine<'_> {
             // Go's `WaitGroup.Go` and errgroup defer their `Done`. Ours cannot without shifting stored runs, so for their function
             // `run` an exit is a return of nil.
             if panic.is_recovered && code.is_library && code.name == "run" {
-                stack.truncate(frame.base + code.slots);
+                stack.set_height(frame.base + code.slots);
                 return stack.push(Value::Nil);
             }
             if !frame.deferred.is_empty() {
-                stack.truncate(frame.base + code.slots);
+                stack.set_height(frame.base + code.slots);
                 (frame.at, frame.panic) = (code.epilogue, Some(Box::new(panic)));
                 return;
             }
@@ -168,7 +168,7 @@ impl Machine<'_> {
             return self.retire(me);
         }
         let line = panic.line;
-        *stack = vec![Value::function(self.program.crash)];
+        *stack = vec![Value::function(self.program.crash)].into();
         stack.extend(panic.into_arguments());
         if let Err(fault) = self.enter(me, 2, line, true) {
             self.raise(me, line, fault);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Process, Request};
+use super::{Process, Request, Stop};
 use crate::machine::State;
 use crate::module::constraint;
 pub use crate::module::errors::compile_errors;
@@ -85,6 +85,16 @@ pub fn packages() -> impl Iterator<Item = (&'static str, &'static str)> {
 #[must_use]
 pub fn inspect_lists(process: &Process<'_>, global: &str, longest: usize) -> Datum {
     process.machine.inspect(global, Some(longest))
+}
+
+/// Takes the kind and the numbers of a `host.Call`, and [`Process::work`] after it. Returns the answer, or `None` to get
+/// the call as a [`Request`].
+pub type Answers<'a> = dyn FnMut(i64, [i64; 3], u64) -> Option<i64> + 'a;
+
+/// Like [`Process::run`], but calls may go to `answers` instead of stopping the process. The run is the same as if each
+/// were answered at once, without data.
+pub fn run_answering(process: &mut Process<'_>, now: i64, answers: &mut Answers<'_>) -> Stop {
+    process.machine.run_hosted(now, Some(answers))
 }
 
 /// Takes the import path and the source of a package of the library, and returns the source to use.

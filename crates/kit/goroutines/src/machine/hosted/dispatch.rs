@@ -3,16 +3,25 @@
 use super::fast_path::Halt;
 use crate::Value;
 use crate::code::{Collection, Host, Instruction, Native, Sync, Timing};
+use crate::inspect::Answers;
 use crate::machine::detector::SyncPoint;
 use crate::machine::{ExecResult, Machine, Wait, address_of, channel};
 
+/// What an instruction on the general path counts for.
+pub(super) const DISPATCH_WORK: usize = 3;
+
 impl Machine<'_> {
     /// Runs a goroutine until another one has its turn or the host is needed.
-    pub(super) fn take_turn(&mut self, me: usize) {
+    pub(super) fn take_turn(&mut self, me: usize, mut answers: Option<&mut Answers<'_>>) {
         self.begin_turn(me);
         while self.keeps_turn(me) {
             let before = self.total_work();
             let halt = self.run_fast_path(me);
+            if let (Halt::Instruction, Some(answers)) = (&halt, &mut answers)
+                && self.answer_at_once(me, answers).is_some()
+            {
+                continue;
+            }
             let line = self.counted_line(me);
             self.handle_halt(me, halt);
             if let Some(line) = line {
@@ -89,7 +98,7 @@ impl Machine<'_> {
         }
         let line = self.line_of(me);
         self.frame(me).at += 1;
-        self.charge(3);
+        self.charge(DISPATCH_WORK);
         if let Err(fault) = self.execute_hosted(me, next, line) {
             self.raise(me, line, fault);
         }

@@ -3,19 +3,23 @@
 //! An instruction that meets anything unusual, such as a nil pointer, is left untouched for [`Machine::execute`]. The count of
 //! instructions decides when a goroutine gives way, so stored seeds depend on each amount that is added to it here.
 //!
-//! Everything is inlined into one loop, so that the count and the [`Cursor`] stay in registers.
+//! [`registers`] runs most of them as translated blocks, and the stack machine here runs the rest.
+//! Both are inlined into one loop, which keeps the count and the [`Cursor`] in local variables.
 
 use std::ops::ControlFlow::{self, Break, Continue};
 
 use super::Host;
 use super::stamps::{Cost, Question};
 use super::writes::site;
-use crate::code::{Instruction, Operator};
+use crate::code::{Code, Instruction, Operator};
 use crate::machine::access::Access;
 use crate::machine::memory::{BYTES, CELL_BYTES, Memory};
-use crate::machine::operands::{assign, pop, transfer, try_execute};
-use crate::machine::{Frame, Goroutine, Machine, Shortcut};
+use crate::machine::operands::{assign, try_execute};
+use crate::machine::values::Stack;
+use crate::machine::{Frame, Goroutine, Machine};
 use crate::{CALL_DEPTH_MAX, Program, Value};
+
+mod registers;
 
 /// Quiet code relies on not being preempted, and gives way only after this many instructions.
 const QUIET_QUANTUM: usize = 1_000_000;
@@ -48,25 +52,30 @@ enum Exit {
 /// The parts of the machine that the fast path uses.
 struct FastPath<'m> {
     program: &'m Program,
-    memory: &'m mut Memory,
-    host: &'m mut Host,
-    me: usize,
-    stack: &'m mut Vec<Value>,
+    shared: Shared<'m>,
+    stack: &'m mut Stack,
     /// The instructions of this turn, and how many the user's code may take.
     count: usize,
     fuel: usize,
     /// The bytes allocated so far, and the total at which garbage is collected next.
     bytes: &'m mut usize,
     collection_due: usize,
-    has_progressed: &'m mut bool,
     /// Whether it stops after one instruction.
     only_one: bool,
 }
 
+/// The parts that a load or a store uses.
+struct Shared<'m> {
+    memory: &'m mut Memory,
+    host: &'m mut Host,
+    me: usize,
+    has_progressed: &'m mut bool,
+}
+
 /// The place in the innermost call.
 struct Cursor<'m> {
+    function: &'m Code,
     code: &'m [(Instruction, u32)],
-    shortcuts: &'m [Shortcut],
     at: usize,
     base: usize,
     origin: u32,
@@ -77,13 +86,15 @@ struct Cursor<'m> {
 }
 
 impl Cursor<'_> {
-    /// Library code has no lines, and counts as the user's line that called it.
     #[inline(always)]
     fn line(&self) -> u32 {
-        match self.code[self.at].1 {
-            0 => self.origin,
-            line => line,
-        }
+        self.line_for(self.code[self.at].1)
+    }
+
+    /// Library code has no lines, and counts as the user's line that called it.
+    #[inline(always)]
+    fn line_for(&self, line: u32) -> u32 {
+        if line == 0 { self.origin } else { line }
     }
 }
 
@@ -106,15 +117,17 @@ impl FastPath<'_> {
         let Goroutine { frames, stack, .. } = &mut machine.state.goroutines[me];
         let mut path = FastPath {
             program: machine.program,
-            memory: &mut machine.state.memory,
             fuel: host.tasks[me].pace.fuel,
-            host,
-            me,
+            shared: Shared {
+                memory: &mut machine.state.memory,
+                host,
+                me,
+                has_progressed: &mut run.has_progressed,
+            },
             stack,
             count: run.instructions,
             bytes: &mut run.bytes,
             collection_due: run.collector.map_or(0, |collector| collector.due),
-            has_progressed: &mut run.has_progressed,
             only_one,
         };
         loop {
@@ -129,22 +142,18 @@ impl FastPath<'_> {
     /// Runs the innermost call, and then enters the next or leaves this one.
     #[inline(always)]
     fn run_frame(&mut self, frames: &mut Vec<Frame>) -> ControlFlow<Halt> {
-        if let Some(writes) = &mut self.host.writes {
+        if let Some(writes) = &mut self.shared.host.writes {
             writes.callers = site(self.program, &frames[..frames.len() - 1]);
         }
         let frame = frames.last_mut().expect("it is not over");
         let function = &self.program.functions[frame.function];
         let mut cursor = Cursor {
             code: &function.instructions,
-            shortcuts: if self.only_one {
-                &[]
-            } else {
-                &function.shortcuts
-            },
+            function,
             at: frame.at,
             base: frame.base,
             origin: frame.origin,
-            is_watched: !function.is_quiet && !self.host.is_probing,
+            is_watched: !function.is_quiet && !self.shared.host.is_probing,
             end: if function.is_quiet {
                 QUIET_QUANTUM
             } else {
@@ -155,13 +164,15 @@ impl FastPath<'_> {
         if cursor.at == 0 && self.count > cursor.end {
             return Break(Halt::Quantum);
         }
+        // The instructions to execute one by one, before the next block.
+        let mut steps = usize::from(self.only_one);
         let exit = loop {
-            while let Some(shortcut) = cursor.shortcuts.get(cursor.at)
-                && shortcut.length > 0
-                && let Some(next) = shortcut.take(cursor.code, cursor.at, self.stack, cursor.base)
-            {
-                cursor.at = next;
-                self.count += usize::from(shortcut.length);
+            // A function that returns a call's result has nothing to translate.
+            if steps == 0 && !matches!(cursor.code[cursor.at].0, Instruction::Return(_)) {
+                match self.run_blocks(&mut cursor) {
+                    Continue(left_over) => steps = left_over,
+                    Break(exit) => break exit,
+                }
             }
             if let Break(exit) = self.step(&mut cursor, frame) {
                 break exit;
@@ -170,6 +181,7 @@ impl FastPath<'_> {
                 frame.at = cursor.at;
                 return Continue(());
             }
+            steps = steps.saturating_sub(1);
         };
         frame.at = cursor.at;
         match exit {
@@ -194,7 +206,7 @@ impl FastPath<'_> {
             (Instruction::Unless(target), [.., top]) => {
                 // A loop over a map tests the number at which it started.
                 let is_false = matches!(top, Value::Bool(false));
-                pop(self.stack);
+                self.stack.discard(1);
                 if is_false {
                     cursor.at = *target;
                     self.count += 1;
@@ -212,7 +224,7 @@ impl FastPath<'_> {
                 let holds = (left == right) == (*operator == Operator::Equal);
                 let may_be_case = !holds && matches!(left, Value::Text(_));
                 *left = Value::Bool(holds);
-                pop(self.stack);
+                self.stack.discard(1);
                 if may_be_case {
                     let skipped =
                         failing_cases(&cursor.code[cursor.at + 1..], &self.stack[cursor.base..]);
@@ -221,10 +233,19 @@ impl FastPath<'_> {
                 }
             }
             (Instruction::Part(offset, 1), [.., whole]) => *whole = whole.cells()[*offset].clone(),
-            (Instruction::Load(kind, may_change), _) if self.program.types.cells(*kind) == 1 => {
-                self.load(cursor, *may_change).map_break(Exit::Halt)?;
+            (Instruction::Load(kind, may_change), [.., top @ Value::Address(_)])
+                if self.program.types.cells(*kind) == 1 =>
+            {
+                let (address, line) = (top.address(), cursor.code[cursor.at].1);
+                let cell = self.shared.load(address, *may_change, cursor, line);
+                assign(top, cell.map_break(Exit::Halt)?);
             }
-            (Instruction::Store(_), _) => self.store(cursor).map_break(Exit::Halt)?,
+            (Instruction::Store(_), [.., value, Value::Address(address)]) => {
+                let line = cursor.code[cursor.at].1;
+                let stored = self.shared.store(*address, value, cursor, line);
+                stored.map_break(Exit::Halt)?;
+                self.stack.discard(2);
+            }
             (Instruction::RunDeferred, _) if frame.deferred.is_empty() && frame.panic.is_none() => {
             }
             (Instruction::StartMeter | Instruction::StopMeter { .. }, _) => {
@@ -233,11 +254,16 @@ impl FastPath<'_> {
                 return Continue(());
             }
             (Instruction::NoteRead(cells), [.., top]) => {
-                if let (Some(lanes), &mut Value::Address(address)) = (&mut self.host.lanes, top)
+                if let (Some(lanes), &mut Value::Address(address)) =
+                    (&mut self.shared.host.lanes, top)
                     && cursor.is_watched
-                    && self.memory.is_published(address)
+                    && self.shared.memory.is_published(address)
                 {
-                    lanes.access(self.me, Access::new(address, *cells, false), cursor.line());
+                    lanes.access(
+                        self.shared.me,
+                        Access::new(address, *cells, false),
+                        cursor.line(),
+                    );
                 }
                 cursor.at += 1;
                 return Continue(());
@@ -252,52 +278,6 @@ impl FastPath<'_> {
         }
         cursor.at += 1;
         self.count += 1;
-        Continue(())
-    }
-
-    /// Loads one cell.
-    #[inline(always)]
-    fn load(&mut self, cursor: &Cursor<'_>, may_change: bool) -> ControlFlow<Halt> {
-        let Some(top @ &mut Value::Address(address)) = self.stack.last_mut() else {
-            return Break(Halt::Instruction);
-        };
-        let is_shared = cursor.is_watched && may_change && self.memory.is_published(address);
-        if is_shared && !self.host.admits(self.me, address, false, cursor.line()) {
-            return Break(Halt::Preemption);
-        }
-        assign(top, self.memory.cell(address));
-        Continue(())
-    }
-
-    /// Stores one cell, unless that would publish what the value refers to.
-    #[inline(always)]
-    fn store(&mut self, cursor: &Cursor<'_>) -> ControlFlow<Halt> {
-        let [.., ref mut value, Value::Address(address)] = self.stack[..] else {
-            return Break(Halt::Instruction);
-        };
-        let is_published = self.memory.is_published(address);
-        if matches!(value, Value::Fields(_)) || is_published && value.may_refer() {
-            return Break(Halt::Instruction);
-        }
-        if cursor.is_watched {
-            if is_published && !self.host.admits(self.me, address, true, cursor.line()) {
-                return Break(Halt::Preemption);
-            }
-            if let Some(writes) = &mut self.host.writes {
-                writes.note(address, 1, cursor.line());
-            }
-        }
-        if address >= BYTES {
-            self.memory.set(address, value.clone());
-            *self.has_progressed = true;
-        } else {
-            // A loop that keeps storing the same number is still spinning.
-            let cell = self.memory.cell_mut(address);
-            *self.has_progressed |= !is_same_scalar(cell, value);
-            transfer(cell, value);
-        }
-        pop(self.stack);
-        pop(self.stack);
         Continue(())
     }
 
@@ -329,7 +309,7 @@ impl FastPath<'_> {
             return Continue(());
         }
         let called = std::mem::replace(&mut self.stack[base - 1], Value::Empty);
-        self.stack.resize_with(base + callee.slots, || Value::Empty);
+        self.stack.pad(base + callee.slots);
         if let Value::Function(_, captured) = called {
             for (slot, address) in captured.iter() {
                 self.stack[base + slot] = Value::Address(*address);
@@ -355,19 +335,11 @@ impl FastPath<'_> {
         // The results take the place of the function, which lies below the frame's slots.
         let place = frame.base - 1;
         let kept = if frame.is_detached { 0 } else { results };
-        let first_result = self.stack.len() - kept;
-        match self.stack.split_at_mut(first_result) {
-            (_, []) => {}
-            (below, [only]) => transfer(&mut below[place], only),
-            _ => self.stack[place..].rotate_right(kept),
-        }
-        while self.stack.len() > place + kept {
-            pop(self.stack);
-        }
+        self.stack.collapse(place, kept);
         self.count += CALL_WORK;
-        if frames.len() == self.host.stamps.measured_depth {
+        if frames.len() == self.shared.host.stamps.measured_depth {
             let totals = self.totals();
-            self.host.stamps.finish(&self.stack[place], totals);
+            self.shared.host.stamps.finish(&self.stack[place], totals);
         }
         frames.pop();
         Continue(())
@@ -379,15 +351,15 @@ impl FastPath<'_> {
         let Some(question) = Question::of(&self.stack[base..], depth) else {
             return false;
         };
-        let Some((text, cost)) = self.host.stamps.answer(&question) else {
+        let Some((text, cost)) = self.shared.host.stamps.answer(&question) else {
             let totals = self.totals();
-            self.host.stamps.begin(question, depth, totals);
+            self.shared.host.stamps.begin(question, depth, totals);
             return false;
         };
         let is_undisturbed = self.count + cost.instructions <= QUIET_QUANTUM
             && *self.bytes + cost.bytes < self.collection_due;
         if is_undisturbed {
-            self.stack.truncate(base);
+            self.stack.set_height(base);
             self.stack[base - 1] = text;
             self.count += cost.instructions;
             *self.bytes += cost.bytes;
@@ -406,12 +378,14 @@ impl FastPath<'_> {
 
 /// Executes an instruction of the meter, and returns the new count.
 #[inline(never)]
-fn meter(instruction: &Instruction, stack: &mut Vec<Value>, count: usize) -> usize {
+fn meter(instruction: &Instruction, stack: &mut Stack, count: usize) -> usize {
     let &Instruction::StopMeter { depth, price } = instruction else {
         stack.push(Value::Int(count as i64));
         return count;
     };
-    let start = stack.remove(stack.len() - 1 - depth).int() as usize;
+    let place = stack.len() - 1 - depth;
+    let start = stack[place].int() as usize;
+    stack.collapse(place, depth);
     // The count starts again if the goroutine has given way, as it may in a user's `rand.Source`.
     start.min(count).saturating_add_signed(price)
 }
@@ -436,6 +410,65 @@ fn failing_cases(code: &[(Instruction, u32)], slots: &[Value]) -> usize {
         _ => false,
     };
     5 * code.as_chunks().0.iter().take_while(fails).count()
+}
+
+impl Shared<'_> {
+    /// The cell that a load reads.
+    #[inline(always)]
+    fn load(
+        &mut self,
+        address: usize,
+        may_change: bool,
+        cursor: &Cursor<'_>,
+        line: u32,
+    ) -> ControlFlow<Halt, &Value> {
+        let is_shared = may_change && cursor.is_watched && self.memory.is_published(address);
+        if is_shared
+            && !self
+                .host
+                .admits(self.me, address, false, cursor.line_for(line))
+        {
+            return Break(Halt::Preemption);
+        }
+        Continue(self.memory.cell(address))
+    }
+
+    /// Stores one cell, unless that would publish what the value refers to.
+    #[inline(always)]
+    fn store(
+        &mut self,
+        address: usize,
+        value: &Value,
+        cursor: &Cursor<'_>,
+        line: u32,
+    ) -> ControlFlow<Halt> {
+        let is_published = self.memory.is_published(address);
+        if matches!(value, Value::Fields(_)) || is_published && value.may_refer() {
+            return Break(Halt::Instruction);
+        }
+        if cursor.is_watched {
+            if is_published
+                && !self
+                    .host
+                    .admits(self.me, address, true, cursor.line_for(line))
+            {
+                return Break(Halt::Preemption);
+            }
+            if let Some(writes) = &mut self.host.writes {
+                writes.note(address, 1, cursor.line_for(line));
+            }
+        }
+        if address >= BYTES {
+            self.memory.set(address, value.clone());
+            *self.has_progressed = true;
+        } else {
+            // A loop that keeps storing the same number is still spinning.
+            let cell = self.memory.cell_mut(address);
+            *self.has_progressed |= !is_same_scalar(cell, value);
+            assign(cell, value);
+        }
+        Continue(())
+    }
 }
 
 impl Host {

@@ -43,6 +43,12 @@ impl Stretch {
 }
 
 impl Task {
+    pub(super) fn block(&mut self, now: i64) {
+        self.since = now;
+        self.pace.cool();
+        self.stretch.block();
+    }
+
     pub(super) fn wake(&mut self, now: i64) {
         if self.stretch.since.is_none() {
             self.stretch = Stretch::new(now, self.work);

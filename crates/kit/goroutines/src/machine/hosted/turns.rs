@@ -78,9 +78,7 @@ impl Machine<'_> {
             host.tasks[goroutine].wake(now);
         } else {
             host.suspend(goroutine);
-            host.tasks[goroutine].since = now;
-            host.tasks[goroutine].pace.cool();
-            host.tasks[goroutine].stretch.block();
+            host.tasks[goroutine].block(now);
         }
     }
 

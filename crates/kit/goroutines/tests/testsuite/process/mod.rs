@@ -1,10 +1,11 @@
 //! Programs that run under a host's clock.
 
+mod answers;
+mod blocks;
 mod busy;
 mod hosting;
 mod races;
 mod seeds;
-mod shortcuts;
 
 use goroutines::{Ending, Module, Process, ProcessOptions, Program, Race, SourceFile, Stop};
 

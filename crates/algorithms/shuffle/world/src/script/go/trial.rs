@@ -4,7 +4,7 @@
 //! again, which makes any shuffle look fair. Only the judge's successive calls share one.
 
 use balance::generator::{Kind, seed_for_chunk};
-use goroutines::inspect::{Checkpoint, activities, inspect_lists};
+use goroutines::inspect::{Checkpoint, activities, inspect_lists, run_answering};
 use goroutines::{Cause, Datum, Process, ProcessOptions, Request, Stop};
 
 use super::caller::Given;
@@ -117,6 +117,8 @@ pub(super) struct Trial {
     now: i64,
     /// The draw that it waits for. `None` once it has ended.
     pending: Option<Request>,
+    /// Why that draw has failed, if it has been tried.
+    refusal: Option<BuiltinError>,
     /// The request with which it has ended. An answer starts the next call.
     end: Option<Request>,
     /// The process's instructions before this call.
@@ -163,7 +165,7 @@ impl Harness {
             next.earlier_work = process.work();
             next.conditions = next.conditions.varied(next.conditions.argument);
             process.answer(end.task, 0, &[]);
-            next.failure = self.run_to_draw(&mut process, &mut next).err();
+            next.failure = self.run_to_draw(&mut process, &mut next, None).err();
         }
         start.process = Checkpoint::of(process);
         start.trial = next;
@@ -177,7 +179,7 @@ impl Harness {
             conditions,
             ..Trial::default()
         };
-        trial.failure = self.run_to_draw(&mut process, &mut trial).err();
+        trial.failure = self.run_to_draw(&mut process, &mut trial, None).err();
         (process, trial)
     }
 
@@ -186,10 +188,11 @@ impl Harness {
             if supply.watched {
                 trial.history.push(watched(process));
             }
-            trial.failure = match trial.draw(&request, supply) {
+            trial.failure = match trial.draw(request.kind, request.numbers, supply) {
                 Ok(number) => {
                     process.answer(request.task, number as i64, &[]);
-                    self.run_to_draw(process, &mut trial).err()
+                    let supply = (!supply.watched).then_some(&mut *supply);
+                    self.run_to_draw(process, &mut trial, supply).err()
                 }
                 Err(error) => {
                     let position = (self.line_among(&[request.line]), 1);
@@ -204,10 +207,25 @@ impl Harness {
         trial
     }
 
-    /// Runs until a draw is pending, or the trial has ended.
-    fn run_to_draw(&self, process: &mut Process, trial: &mut Trial) -> Result<(), Failure> {
-        while process.work() - trial.earlier_work <= OPERATIONS * INSTRUCTIONS_PER_OPERATION {
-            match process.run(trial.now) {
+    /// Runs until a draw is pending, or the trial has ended. With a supply, it makes most draws on the way.
+    fn run_to_draw(
+        &self,
+        process: &mut Process,
+        trial: &mut Trial,
+        mut supply: Option<&mut DrawSource>,
+    ) -> Result<(), Failure> {
+        let work_max = trial.earlier_work + OPERATIONS * INSTRUCTIONS_PER_OPERATION;
+        while process.work() <= work_max {
+            let now = trial.now;
+            let mut answers = |kind, numbers, work| {
+                if kind > BITS || work > work_max {
+                    return None;
+                }
+                let number = trial.draw(kind, numbers, supply.as_mut()?);
+                trial.refusal = number.err();
+                Some(number.ok()? as i64)
+            };
+            match run_answering(process, now, &mut answers) {
                 Stop::Request(request) if request.kind <= BITS => {
                     trial.pending = Some(request);
                     return Ok(());
@@ -338,12 +356,17 @@ impl Trial {
         }
     }
 
-    fn draw(&mut self, request: &Request, supply: &mut DrawSource) -> Result<u64, BuiltinError> {
-        let [stream, size, _] = request.numbers;
+    fn draw(
+        &mut self,
+        kind: i64,
+        [stream, size, _]: [i64; 3],
+        supply: &mut DrawSource,
+    ) -> Result<u64, BuiltinError> {
+        self.refusal.map_or(Ok(()), Err)?;
         let size = size as u64;
         self.has_drawn |= self.has_begun;
         self.draws += 1;
-        Ok(match (request.kind, self.next_word(stream as usize)) {
+        Ok(match (kind, self.next_word(stream as usize)) {
             (BITS, None) => bits(supply, size as u32)?,
             (_, None) => below(supply, size)?,
             (BELOW, Some(word)) => word % size,

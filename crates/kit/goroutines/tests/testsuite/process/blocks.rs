@@ -1,4 +1,4 @@
-//! A process executes common sequences of instructions at once. A held goroutine does not, so it is the oracle.
+//! A process runs blocks of instructions on a register machine. A held goroutine does not, so it is the oracle.
 
 use goroutines::inspect::holds::{self, HeldState};
 use goroutines::{Process, ProcessOptions, Program, Stop};
@@ -29,6 +29,17 @@ const STATEMENTS: &[&str] = &[
     "if e == nil { e = X } else { e = nil }",
     "if t := s; t C s { s = t + s[:1] }",
     "for k := range a { X += k }",
+    "X = Y / Z",
+    "X = Y << Z % 5",
+    "X = X",
+    "a[X] += len(s) - len(a)",
+    "if !(X C Y) && Z C N { Y++ }",
+    "{ b := X C Y; if b == (Z C 1) { Z++ } }",
+    "for _, u := range pairs { X -= u.second }",
+    "X = p.plus(a[Y])",
+    "X = pairs[Y].plus(Z)",
+    "{ var r [2]int; r[X] = Y; Z = r[1] }",
+    "switch X { case 0: Y++; case 1, 2: Z-- }",
     "X, s = pick(Y, s, a, p, Z)",
 ];
 
@@ -36,6 +47,7 @@ const STATEMENTS: &[&str] = &[
 fn random_source(random: &mut fastrand::Rng) -> String {
     let mut source = String::from(
         "type pair struct { first, second int }
+        func (p *pair) plus(n int) int { return p.first + n }
         var all = []int{2, 0, 1}
         func pick(i int, s string, a []int, p *pair, j int) (int, string) { return a[i] - j, s }",
     );
@@ -90,9 +102,9 @@ fn output_and_work(program: &Program, is_held: bool) -> (String, u64) {
 }
 
 #[test]
-fn shortcuts_change_neither_results_nor_work() {
+fn blocks_change_neither_results_nor_work() {
     let main = "func main() { host.Call(0, 0, 0, 0, \"\", \"\"); app.Run() }";
-    for seed in 0..10 {
+    for seed in 0..20 {
         let source = random_source(&mut fastrand::Rng::with_seed(seed));
         let program = module("1.23", &source, main);
         let found = output_and_work(&program, false);
