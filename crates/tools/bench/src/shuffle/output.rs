@@ -11,7 +11,7 @@ use shuffle_output::{Answer, Judge, Options};
 
 use crate::{Report, python, stopwatch};
 
-const NUMPY: &str = "numpy==2.2.6";
+const NUMPY: &str = "numpy==2.4.6";
 const DECKS: usize = 1_000_000;
 const ROUNDS: usize = 3;
 
